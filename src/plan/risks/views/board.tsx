@@ -22,6 +22,8 @@ type BoardProps = {
   members: readonly ClusterMembers[];
   picture: (props: MarkedMapProps) => ReactNode;
   isRunning: boolean;
+  /** The datacenter has changed, so the headline gives no verdict. */
+  isOutdated: boolean;
   /** Null without targets, or if the hosts are a placeholder. The `verdict` of Cost then says what to buy. */
   targetPage: TargetPage | null;
   verdict: string | null;
@@ -40,6 +42,7 @@ export function RiskBoard({
   members,
   picture,
   isRunning,
+  isOutdated,
   targetPage,
   verdict,
   onSetTargets,
@@ -78,13 +81,20 @@ export function RiskBoard({
   };
   return (
     <>
-      <PlanHeadline sentence={page.sentence}>
-        {page.detail} {verdict && <LinkButton onClick={onSetTargets}>Cost: {verdict}</LinkButton>}
-        {!targetPage && !verdict && !isRunning && card.fix && (
-          <LinkButton onClick={onSetTargets}>Set targets to see which fixes you need</LinkButton>
+      <PlanHeadline sentence={isOutdated ? 'This analysis is outdated.' : page.sentence}>
+        {isOutdated ? (
+          `Before the change: ${page.sentence}`
+        ) : (
+          <>
+            {' '}
+            {page.detail} {verdict && <LinkButton onClick={onSetTargets}>Cost: {verdict}</LinkButton>}
+            {!targetPage && !verdict && !isRunning && card.fix && (
+              <LinkButton onClick={onSetTargets}>Set targets to see which fixes you need</LinkButton>
+            )}
+          </>
         )}
       </PlanHeadline>
-      <div className="risks-top">
+      <div className="risks-top" data-outdated={isOutdated || undefined}>
         {isListed && (
           <ClusterRows
             rows={targetPage ? [TARGETS, ...rows] : rows}
@@ -96,7 +106,7 @@ export function RiskBoard({
         <RiskTiles tiles={page.tiles} room={page.room} chosen={page.chosen} onChoose={chooseTile} />
       </div>
       <Folds folds={folds} state={[fold, setFold]}>
-        <div className="risks-board">
+        <div className="risks-board" data-outdated={isOutdated || undefined}>
           {picture({ cluster: row.cluster, marks, onChoose: choose })}
           <RiskCard
             card={card}

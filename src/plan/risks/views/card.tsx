@@ -6,6 +6,7 @@ import { FixScript, type FixControls } from './applying.tsx';
 import { Answers } from './imported.tsx';
 import { Price } from './prices.tsx';
 import type { WatchFailure } from './risk-list.tsx';
+import { wholeFigures } from '../../../console/ui/text/whole-figures.ts';
 
 type CardProps = {
   card: RiskCardData;
@@ -53,7 +54,7 @@ export function RiskCard({ card, isOptional, watch, applying, onImport }: CardPr
         <div key={heading} className="risks-part">
           <h4>{heading}</h4>
           {texts.map((text) => (
-            <p key={text}>{text}</p>
+            <p key={text}>{wholeFigures(text)}</p>
           ))}
         </div>
       ))}

@@ -6,7 +6,7 @@ import { Caveats, caveatsIn } from './caveats.tsx';
 import { HostMatrix, MAX_HOSTS_WITH_LABELS } from './host-matrix.tsx';
 import { pairGroupsOf, type PairGroup } from './pair-groups.ts';
 import { squaresOf, type HostPairMatrix } from './squares.ts';
-import { VERDICT_APPEARANCES } from './verdict.tsx';
+import { CALCULATED_SIGN, VERDICT_APPEARANCES } from './verdict.tsx';
 import type { WatchFailure } from './risk-list.tsx';
 
 const LABELS = {
@@ -26,7 +26,7 @@ const LABELS = {
  * Hidden from screen readers, which read the label of each cell. It omits `losesDisks`: no failover follows the loss of
  * two hosts, so no disk is lost.
  */
-const LEGEND = (
+const legend = (hasCalculated: boolean) => (
   <ul className="weak-legend" aria-hidden="true">
     {(Object.keys(VERDICT_APPEARANCES) as CaseVerdict[])
       .filter((verdict) => verdict !== 'losesDisks')
@@ -36,6 +36,12 @@ const LEGEND = (
           {VERDICT_LABELS[verdict]}
         </li>
       ))}
+    {hasCalculated && (
+      <li>
+        <span data-calculated>{CALCULATED_SIGN}</span>
+        {VERDICT_LABELS.recovers}: calculated, not played
+      </li>
+    )}
   </ul>
 );
 
@@ -66,7 +72,8 @@ export function DoubleFailures({ kind, analysis, watch, isPaper }: DoubleFailure
           {how} {hasWords.includes(true) && 'Where everything comes back, a cell shows the longest outage.'}
         </p>
       )}
-      {hasWords.includes(false) && LEGEND}
+      {hasWords.includes(false) &&
+        legend(cells.some((cell, place) => cell?.isCalculated && cases[place].kind === kind))}
       {squares.map((square) => {
         const label = square.cluster === null ? title : `${title}: ${square.cluster}`;
         return (

@@ -3,7 +3,7 @@ import { memo, useState, type KeyboardEvent, type SyntheticEvent } from 'react';
 import type { Analysis, FailureCase, CaseCell } from '../model/analysis.ts';
 import { caseTitle, cellLabel, caseCellText, verdictLabel, downReasonsText } from '../model/text.ts';
 import { spotAfter, type MatrixPosition, type HostPairMatrix } from './squares.ts';
-import { VERDICT_APPEARANCES, NOT_YET, VerdictBadge } from './verdict.tsx';
+import { CALCULATED_SIGN, VERDICT_APPEARANCES, NOT_YET, VerdictBadge } from './verdict.tsx';
 import type { WatchFailure } from './risk-list.tsx';
 import './host-matrix.css';
 
@@ -17,6 +17,9 @@ type BoxProps = MatrixPosition & {
   isStop: boolean;
 };
 
+const signOf = ({ isCalculated, verdict }: CaseCell): string =>
+  isCalculated ? CALCULATED_SIGN : VERDICT_APPEARANCES[verdict].sign;
+
 const Box = memo(function Box({ row, column, failure, cell, hasWords, isStop }: BoxProps) {
   const label = cell && cellLabel(cell);
   const description = cell ? [...new Set([verdictLabel(cell), label])].join(', ') : NOT_YET;
@@ -26,10 +29,10 @@ const Box = memo(function Box({ row, column, failure, cell, hasWords, isStop }: 
       data-row={row}
       data-column={column}
       data-verdict={failure ? cell?.verdict : 'none'}
+      data-calculated={cell?.isCalculated}
       aria-label={failure ? `${caseTitle(failure)}: ${description}` : 'No such failure'}
     >
-      {cell &&
-        (hasWords ? <VerdictBadge cell={cell} text={label!} /> : VERDICT_APPEARANCES[cell.verdict].sign)}
+      {cell && (hasWords ? <VerdictBadge cell={cell} text={label!} /> : signOf(cell))}
     </td>
   );
 });

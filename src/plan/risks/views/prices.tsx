@@ -3,6 +3,7 @@ import { createContext, use, useEffect } from 'react';
 import { useStore as useValueOf } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { useAnswer } from '../../../console/api-hooks/use-current.ts';
+import { LinkButton } from '../../../console/ui/controls/link-button.tsx';
 import { notPricedIn } from '../../../simulation/domain/business-figures/not-priced.ts';
 import type { Recommendation } from '../../cost/model/recommend.ts';
 import type { RisksJob } from '../model/analysis.ts';
@@ -11,8 +12,10 @@ import { priceLabels, fixCandidatesIn } from '../model/prices.ts';
 import type { RequestPrices, FixValue, PriceRequest } from '../model/prices.ts';
 import type { AnalysisRun } from './use-analysis.ts';
 
+/** The request for a price has failed. */
+type Failure = { reason: string; tryAgain: () => void };
 /** Prices, keyed by the fix candidate as JSON. */
-type Known = Readonly<Partial<Record<string, FixValue | null>>>;
+type Known = Readonly<Partial<Record<string, FixValue | Failure | null>>>;
 type Pricing = StoreApi<{ known: Known; isAsking: boolean }>;
 type PriceQueryBase = Omit<PriceRequest, 'trials'>;
 
@@ -27,8 +30,12 @@ const price = async (asked: PriceQueryBase, keys: readonly string[], ask: Reques
   const pricing = pricingOf(asked);
   if (pricing.getState().isAsking) return;
   pricing.setState({ isAsking: true });
+  const tryAgain = () =>
+    pricing.setState(({ known }) => ({
+      known: { ...known, ...Object.fromEntries(keys.map((key) => [key, undefined])) },
+    }));
   const prices = await ask({ ...asked, trials: keys.map((key) => JSON.parse(key) as FixCandidate) }).catch(
-    () => [],
+    (error: unknown) => keys.map(() => ({ reason: (error as Error).message, tryAgain })),
   );
   const found = Object.fromEntries(keys.map((key, i) => [key, prices[i] ?? null]));
   pricing.setState(({ known }) => ({ known: { ...known, ...found }, isAsking: false }));
@@ -74,6 +81,13 @@ export const PricesContext = createContext<Known>({});
 /** `isShort` is for the card, which has no room for several caveats, and shows no amount without them. */
 export function Price({ trial, isShort = false }: { trial: FixCandidate; isShort?: boolean }) {
   const value = use(PricesContext)[JSON.stringify(trial)];
+  if (value && 'reason' in value)
+    return (
+      <p className="risks-price">
+        <b>The price could not be calculated.</b> <span>{value.reason}</span>{' '}
+        <LinkButton onClick={value.tryAgain}>Try again</LinkButton>
+      </p>
+    );
   const { cost, rest } =
     value === undefined ? { cost: '', rest: 'Calculating the price…' } : priceLabels(value);
   if (isShort && value && value.caveats.length > 1)

@@ -41,7 +41,12 @@ export function RisksSection({ find, askPrices, dialog: draw, goTo, onReady }: R
             <Status run={run} />
           </div>
         )}
-        {!isRunning && !analysis.imported && <p>{risksHeadlineOf(analysis)}</p>}
+        {!isRunning && !analysis.imported && (
+          <p>
+            {run.isOutdated && 'Before the change: '}
+            {risksHeadlineOf(analysis)}
+          </p>
+        )}
         {analysis.imported && <CheckedAndAssumed {...details} />}
         <AllFailures {...details} />
         <Pairs {...details} isPaper />

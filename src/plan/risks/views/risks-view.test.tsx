@@ -3,6 +3,7 @@ import { afterEach, expect, it } from 'vitest';
 import { ClientProvider } from '../../../console/api-hooks/client.tsx';
 import type { Analysis, FindRisks } from '../model/analysis.ts';
 import type { FixCandidate } from '../../../simulation/domain/replay/applied-change.ts';
+import type { RequestPrices } from '../model/prices.ts';
 import { datacenter } from '../../../simulation/engine/testing/datacenters.ts';
 import { kill } from '../../../simulation/engine/testing/run.ts';
 import { LIVE } from '../../../simulation/protocol/frames.ts';
@@ -25,7 +26,11 @@ const saved = savedAtStart({ ...datacenter(SHAPE), assumptions: [{ topic: 'witne
 const ANALYSIS = analyze({ saved });
 
 /** Returns the console, and a function that shows the view in it. */
-const opened = (find: FindRisks, apply?: FixCallbacks['apply']) => {
+const opened = (
+  find: FindRisks,
+  apply?: FixCallbacks['apply'],
+  askPrices: RequestPrices = async (question) => pricesOf(question),
+) => {
   const console = openConsole(SHAPE);
   const apiFetch = async () => Response.json(savedOf(datacenter(SHAPE), console.engine.world, []));
   const view = (
@@ -37,7 +42,7 @@ const opened = (find: FindRisks, apply?: FixCallbacks['apply']) => {
         onReport={() => {}}
         facts={null}
         onImport={() => {}}
-        askPrices={async (question) => pricesOf(question)}
+        askPrices={askPrices}
         designs={{ targets: null, decision: undefined, error: null }}
         validation={null}
         map={() => null}
@@ -160,6 +165,37 @@ it('given a dead path that an import found, when it begins after the analysis, t
   kill(engine, 'NODE2');
   show();
   screen.getByText(/has changed since/);
+  screen.getByRole('heading', { name: 'This analysis is outdated.' });
+  expect(screen.queryByRole('heading', { name: /survives/i })).toBeNull();
+});
+
+it('given prices that fail, then a fix says why, and gets its price when it is tried again', async () => {
+  let isBroken = true;
+  const ask: RequestPrices = async (question) => {
+    if (isBroken) throw new Error('The worker ran out of memory.');
+    return pricesOf(question);
+  };
+  opened(async () => ANALYSIS, undefined, ask).showView();
+  await unfold(/^All \d+/);
+  await screen.findAllByText('The worker ran out of memory.');
+  isBroken = false;
+  fireEvent.click(screen.getAllByRole('button', { name: 'Try again' })[0]);
+  await screen.findAllByText(/^(Costs|Nothing to buy)/);
+  expect(screen.queryByText('The price could not be calculated.')).toBeNull();
+});
+
+it('given a large cluster, then a calculated pair has another sign than a played one, and the legend has both', async () => {
+  const analysis = analyze({
+    saved: savedAtStart(datacenter({ nodes: 9, vmsPerNode: 1, quorumModel: 'NM' })),
+  });
+  const place = analysis.cases.findIndex(({ kind }) => kind === 'pair');
+  const cells = analysis.cells.with(place, { ...analysis.cells[place]!, isCalculated: true });
+  opened(async () => ({ ...analysis, cells })).showView();
+  await screen.findByText(/failures played/);
+  await unfold(/^Pairs of hosts/);
+  const signOf = (pair: RegExp) => screen.getAllByLabelText(pair)[0].textContent;
+  expect([signOf(/^Loss of NODE1 and NODE2: /), signOf(/^Loss of NODE1 and NODE3: /)]).toEqual(['=', '•']);
+  screen.getByText('Recovers: calculated, not played');
 });
 
 it('given a drill with hidden faults, then nothing is played until it is finished; an error then says why', async () => {

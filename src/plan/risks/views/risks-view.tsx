@@ -153,6 +153,7 @@ export function RisksView(props: RisksViewProps) {
         {hasMachines && analyzed && members.length > 0 && (result || isRunning) ? (
           <RiskBoard
             {...details}
+            isOutdated={run.isOutdated}
             members={members}
             picture={(shown) => <DatacenterProvider store={analyzed}>{props.map(shown)}</DatacenterProvider>}
             targetPage={targetPage}
@@ -168,6 +169,7 @@ export function RisksView(props: RisksViewProps) {
       </PricesContext>
       <p role="status" className="ui-visually-hidden">
         {analysis.isComplete &&
+          !run.isOutdated &&
           `${(analysis.imported ? verdictsSummary : risksHeadlineOf)(analysis)} ${analysisProgressOf(analysis).text}.`}
       </p>
     </PlanPage>

@@ -12,6 +12,8 @@ export const VERDICT_APPEARANCES: Record<CaseVerdict, { status: Status; sign: st
   unknown: { status: 'idle', sign: '?' },
 };
 
+export const CALCULATED_SIGN = '=';
+
 export const NOT_YET = 'Not played yet';
 
 export function VerdictBadge({ cell, text }: { cell: CaseCell; text?: string }) {

@@ -9,6 +9,7 @@ import { currentOutage } from '../view-models/outages/outage.ts';
 import { currentProblems } from '../view-models/problems/problems.ts';
 import type { BusinessImpact } from '../../simulation/domain/services/business-impact.ts';
 import type { AffectedService } from '../../simulation/domain/services/status.ts';
+import { wholeFigures } from '../ui/text/whole-figures.ts';
 import './headline-band.css';
 
 const SHAPES: Record<Headline['tone'], IconName> = {
@@ -50,9 +51,9 @@ export function Band({ headline: { tone, sentence, detail }, children }: BandPro
       <Icon name={SHAPES[tone]} size={20} className="headline-shape" />
       <div ref={text} className="headline-text">
         <h3 tabIndex={-1} style={lengthOf(sentence)}>
-          {sentence}
+          {wholeFigures(sentence)}
         </h3>
-        <p style={lengthOf(detail)}>{detail}</p>
+        <p style={lengthOf(detail)}>{wholeFigures(detail)}</p>
       </div>
       {children}
     </section>

@@ -13,12 +13,12 @@ import { useCard } from './use-card.tsx';
 import type { PresenterCommands } from './use-commands.ts';
 import { useHeldSentence } from './use-held-sentence.ts';
 import type { PresentationState } from './use-presentation.ts';
+import { wholeFigures } from '../../console/ui/text/whole-figures.ts';
 import './stage.css';
 import './small-screens.css';
 
 /** Splits a text after its first sentence, so that lines prefer to break there, and keeps each number with its unit. */
-const partsOf = (text: string): string[] =>
-  text.replaceAll(/(\d) (?=(s|min|h)\b)/g, '$1\u00a0').split(/(?<=^[^.]*\.) /);
+const partsOf = (text: string): string[] => wholeFigures(text).split(/(?<=^[^.]*\.) /);
 
 /**
  * Lowercase letters per line in the largest font and in the next smaller one, depending on the figures beside the

@@ -11,6 +11,7 @@ import { MenuButton } from '../../../console/ui/menus/menu.tsx';
 import { DialogPart, Part } from '../../../console/ui/loading/part.tsx';
 import { usePaneEntries } from '../../../console/ui/layout/view-layout.tsx';
 import { ViewTabs, ViewTabsContext } from '../../../console/ui/layout/view-tabs.tsx';
+import { wholeFigures } from '../../../console/ui/text/whole-figures.ts';
 import './plan-page.css';
 
 const ActionsSheet = lazyComponent(
@@ -77,7 +78,7 @@ export function PlanHeadline({ sentence, button, children }: PlanHeadlineProps) 
   return (
     <div className="planning-headline">
       <h3 ref={heading} tabIndex={-1}>
-        {sentence}
+        {wholeFigures(sentence)}
       </h3>
       <p>{children}</p>
       {button}

@@ -4,6 +4,7 @@ import { ClientProvider } from '../../../console/api-hooks/client.tsx';
 import type { Analysis, FindRisks } from '../model/analysis.ts';
 import type { FixCandidate } from '../../../simulation/domain/replay/applied-change.ts';
 import type { RequestPrices } from '../model/prices.ts';
+import { answer } from '../../../simulation/engine/answers/queries.ts';
 import { datacenter } from '../../../simulation/engine/testing/datacenters.ts';
 import { kill } from '../../../simulation/engine/testing/run.ts';
 import { LIVE } from '../../../simulation/protocol/frames.ts';
@@ -32,7 +33,12 @@ const opened = (
   askPrices: RequestPrices = async (question) => pricesOf(question),
 ) => {
   const console = openConsole(SHAPE);
-  const apiFetch = async () => Response.json(savedOf(datacenter(SHAPE), console.engine.world, []));
+  const apiFetch = async (path: string) =>
+    Response.json(
+      path.startsWith('/cost/targets')
+        ? answer(console.engine, 'targets', {})
+        : savedOf(datacenter(SHAPE), console.engine.world, []),
+    );
   const view = (
     <ClientProvider client={{ apiFetch, view: LIVE, run: 1 }}>
       <RisksView

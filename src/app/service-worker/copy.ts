@@ -67,9 +67,13 @@ const fill = async (list: FileList, isWanted: (file: string) => boolean, event: 
       for (let file; !self.registration.waiting && !diskFull && (file = missing.shift());) {
         const key = precache.getCacheKeyForURL(file)!;
         const integrity = file.endsWith('.html') ? '' : precache.getIntegrityForCacheKey(key)!;
-        const request = new Request(key, { cache, integrity, signal: AbortSignal.timeout(60_000) });
+        // With `AbortSignal.timeout`, each of the files would wake the worker a minute later.
+        const late = new AbortController();
+        const timer = setTimeout(() => late.abort(), 60_000);
+        const request = new Request(key, { cache, integrity, signal: late.signal });
         for (const result of await Promise.allSettled(strategy.handleAll({ event, request })))
           if (result.status === 'rejected' && isDiskFull(result.reason)) diskFull = result.reason as Error;
+        clearTimeout(timer);
       }
     };
     // Browsers open six connections to a server, and the page needs some of them.

@@ -45,12 +45,13 @@ export const useOutline = (zoom: Zoom): TimelineOutline | undefined => {
     staleTime: 'static',
     gcTime: 0,
   });
-  const whilePaused = useDatacenter((state) => (state.transport.mode === 'paused' ? newsOf(state) : news));
+  const isPaused = useDatacenter((state) => state.transport.mode === 'paused');
+  const whilePaused = useDatacenter((state) => (isPaused ? newsOf(state) : news));
   if (whilePaused !== news && !isFetching) setNews(whilePaused);
   useEffect(() => {
-    if (isFetching) return;
+    if (isFetching || isPaused) return;
     const timer = setInterval(() => setNews(newsOf(store.getState())), restMs(store.getState()));
     return () => clearInterval(timer);
-  }, [store, isFetching]);
+  }, [store, isFetching, isPaused]);
   return data;
 };

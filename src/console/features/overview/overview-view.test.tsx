@@ -201,7 +201,8 @@ describe('a failover', () => {
 
   it('given the first failover is over, then its result and three next steps stay until the next action', async () => {
     const { engine, killNode, runUntil, show, versions } = opened();
-    const sentence = () => region('What is happening').getByRole('heading').textContent;
+    const sentence = () =>
+      region('What is happening').getByRole('heading').textContent.replaceAll(/\s/g, ' ');
     killNode('NODE2');
     runUntil(20_000);
     expect(isShown('Try next')).toBe(false);

@@ -1,0 +1,154 @@
+/** Each service against four failures, as played on the setup of a datacenter. See docs/continuity.md. */
+import type { FailureKind, StepRole } from '../../../simulation/domain/runbook/runbook.ts';
+import type { Scenario } from '../../../simulation/domain/scenario.ts';
+import type { SimMs } from '../../../simulation/domain/units.ts';
+import type { Watch } from '../../../lib/watch.ts';
+
+/** A failure of one host, array or site, by its name. null: the attack, or the fire in a datacenter without sites. */
+export type Strike = { failure: FailureKind; subject: string | null };
+
+/** null: anything is allowed. */
+export type Allowed = { downtimeMs: SimMs | null; lostWorkMs: SimMs | null };
+
+export type ServiceRow = {
+  name: string;
+  /** Its own targets, or else those of Cost, which differ between failures. */
+  allowed: Record<FailureKind, Allowed>;
+  targetsFrom: 'own' | 'cost' | 'none';
+  costPerHour: number;
+};
+
+/** What a service waits for longest. */
+export type Wait =
+  | 'nothing'
+  | 'restart'
+  | 'failover'
+  | 'hardware'
+  | 'containment'
+  | 'restore'
+  | 'installation'
+  | 'noCopy'
+  | 'staysDown';
+
+export type ServiceResult = {
+  /** null: it does not come back. */
+  downtimeMs: SimMs | null;
+  /** At the worst moment, just before the next copy. null: no copy survives. 0 after a crash: only unsaved work. */
+  lostWorkMs: SimMs | null;
+  waitsFor: Wait;
+};
+
+/** `unjudged`: the service has no target for this failure. `noCopy` is a miss, with or without targets. */
+export type Verdict = 'met' | 'missed' | 'noCopy' | 'unjudged';
+
+/** The worst that any failure of a kind does to a service. `strike` is that failure. */
+export type Cell = ServiceResult & {
+  service: string;
+  failure: FailureKind;
+  strike: Strike;
+  verdict: Verdict;
+  misses: { downtime: boolean; lostWork: boolean };
+};
+
+export type StepKind =
+  | 'restart'
+  | 'decide'
+  | 'failOver'
+  | 'replace'
+  | 'notice'
+  | 'contain'
+  | 'directory'
+  | 'restore'
+  | 'install'
+  | 'repair';
+
+/** A step of the recovery as it was played. Times count from the failure. */
+export type PlayedStep = {
+  kind: StepKind;
+  text: string;
+  /** null: the cluster does it. */
+  role: StepRole | null;
+  fromMs: SimMs;
+  toMs: SimMs;
+  /** Its length is an assumption, not a result. */
+  isAssumed: boolean;
+  machines: string[];
+  /** The services that are back with its end. */
+  services: string[];
+};
+
+export type CopyFate = 'survives' | 'destroyed' | 'encrypted' | 'partly';
+
+/** One failure, played once. `services` is in the order of the rows. */
+export type Play = {
+  strike: Strike;
+  services: ServiceResult[];
+  steps: PlayedStep[];
+  /** The machines that hold work, and of which no copy survives. */
+  withoutCopy: string[];
+  /** By the name of each row of `copies`. */
+  fates: Record<string, CopyFate>;
+};
+
+/** `worst` is the strike that its heading opens. Without any, nothing of this kind can hit a service. */
+export type Column = { failure: FailureKind; worst: Strike | null; plays: Play[]; cells: Cell[] };
+
+/** A backup store, or the replicas or array copies in one place. */
+export type CopyRow = {
+  kind: 'store' | 'replicas' | 'arrayCopy';
+  name: string;
+  place: string;
+  contents: string;
+  isAssumed: boolean;
+  lastTested: string | null;
+};
+
+export type PurchaseKind =
+  | 'cloud'
+  | 'immutableServer'
+  | 'rotatedDisks'
+  | 'moveStore'
+  | 'replicas'
+  | 'leaveDomain';
+
+export type PriceLine = { text: string; amount: number; source: string };
+
+export type Purchase = {
+  kind: PurchaseKind;
+  title: string;
+  /** For the years of the comparison, in the currency of the table. `perYear` is set for a subscription. */
+  price: number;
+  perYear: number | null;
+  lines: PriceLine[];
+  /** Against the table with the purchases before it. The most important change is first. */
+  changes: { before: Cell; after: Cell }[];
+  /** The setup with this purchase and those before it, and its table. */
+  setup: Scenario;
+  columns: Record<FailureKind, Column>;
+};
+
+export type Assumption = { label: string; value: string };
+
+export type Continuity = {
+  name: string;
+  currency: string;
+  machines: number;
+  /** In the order of recovery. */
+  services: ServiceRow[];
+  /** A column is left out until it is played. */
+  columns: Partial<Record<FailureKind, Column>>;
+  copies: CopyRow[];
+  /** The running machines that hold work and have neither a backup nor a replica. */
+  unprotected: string[];
+  /** At most three, in order. They arrive one by one, after the columns. */
+  purchases: Purchase[];
+  /** At most five, those that move the results most first. Empty until all columns are played. */
+  assumptions: Assumption[];
+  isComplete: boolean;
+};
+
+/** `setup` is what `setupOf` returns. */
+export type ContinuityJob = { setup: Scenario; withoutPurchases?: boolean };
+
+/** Calls `onProgress` with the result so far. An abort ends it at once with that result, or with null. */
+export type PlayContinuity = (job: ContinuityJob, watch?: Watch<Continuity>) => Promise<Continuity | null>;

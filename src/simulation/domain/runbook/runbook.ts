@@ -1,0 +1,47 @@
+/** What people add to the simulated recovery: their own steps, who does what, and whom to call. It is private. */
+import { MINUTE, type SimMs } from '../units.ts';
+
+/** The failures that a continuity plan answers. */
+export const FAILURE_KINDS = ['host', 'array', 'site', 'ransomware'] as const;
+export type FailureKind = (typeof FAILURE_KINDS)[number];
+
+/** Who takes the simulated steps. */
+export const STEP_ROLES = ['manager', 'administrator', 'supplier'] as const;
+export type StepRole = (typeof STEP_ROLES)[number];
+
+/** `alongside` and `blocking` begin with the failure, and the recovery waits for the second. `last` follows the recovery. */
+export const STEP_TIMINGS = ['alongside', 'blocking', 'last'] as const;
+
+export type OwnStep = {
+  text: string;
+  owner?: string | undefined;
+  failures: FailureKind[];
+  minutes: number;
+  timing: (typeof STEP_TIMINGS)[number];
+};
+
+export type Contact = { name: string; phone?: string | undefined; role?: StepRole | undefined };
+
+/** A step's `owner` is the `name` of a contact, so a phone number is entered once. */
+export type OwnRunbook = { steps: OwnStep[]; contacts: Contact[]; notes?: string | undefined };
+
+export const EMPTY_RUNBOOK: OwnRunbook = { steps: [], contacts: [] };
+
+export const RUNBOOK_LIMITS = {
+  steps: 100,
+  contacts: 100,
+  text: 200,
+  name: 80,
+  notes: 2_000,
+  minutes: 10_080,
+};
+
+type Steps = {
+  readonly steps: readonly (Omit<OwnStep, 'failures'> & { failures: readonly FailureKind[] })[];
+};
+
+/** Returns how long the recovery from a failure waits for blocking steps, which are taken one after another. */
+export const blockingMs = (runbook: Steps | undefined, failure: FailureKind): SimMs =>
+  (runbook?.steps ?? [])
+    .filter(({ timing, failures }) => timing === 'blocking' && failures.includes(failure))
+    .reduce((sum, { minutes }) => sum + minutes * MINUTE, 0);

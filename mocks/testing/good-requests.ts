@@ -250,6 +250,7 @@ const GOOD: { [N in Exclude<OperationName, Listed>]: Asked } = {
   money: { path: '/cost/figures' },
   enteredMoney: { path: '/cost/entered-figures' },
   setTargets: { path: '/cost/targets', body: { hostMinutes: 15 } },
+  setRunbook: { path: '/continuity/runbook', body: { contacts: [{ name: 'Insurer', phone: '555-0170' }] } },
   targets: { path: '/cost/targets' },
   cost: { path: '/cost?from=0' },
   costForecast: { path: '/virtual-machines/vm:1/downtime-cost?ms=50000' },

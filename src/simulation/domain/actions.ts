@@ -19,6 +19,7 @@ import { DATA_PROTECTION_ACTIONS, LUN_ACTIONS, POOL_ACTIONS, VOLUME_ACTIONS } fr
 import type { ArgumentForm, FieldValues } from './actions/values.ts';
 import { VMWARE_ACTIONS } from './actions/vmware.ts';
 import { UPGRADE_ACTIONS } from './actions/upgrades.ts';
+import { RUNBOOK_ACTIONS } from './runbook/action.ts';
 
 /** The OpenAPI document, the forms and the search list the actions in this order. */
 export const ACTIONS = {
@@ -29,6 +30,7 @@ export const ACTIONS = {
   ...PLACEMENT_ACTIONS,
   ...CLUSTER_ACTIONS,
   ...BUSINESS_ACTIONS,
+  ...RUNBOOK_ACTIONS,
   ...VOLUME_ACTIONS,
   ...VMWARE_ACTIONS,
   ...LUN_ACTIONS,

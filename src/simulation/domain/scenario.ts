@@ -58,6 +58,7 @@ import type { CoreGroup, CoreResource, ScenarioGroup, ScenarioResource } from '.
 import type { BlankStage, HostPart } from './hosts/bare.ts';
 import type { HostReserves, PlacementSettings } from './load/placement.ts';
 import type { ProAutomation } from './load/pro.ts';
+import type { OwnRunbook } from './runbook/runbook.ts';
 
 export type TimingProfileName = 'reference' | 'calibrated';
 
@@ -365,6 +366,7 @@ export type Scenario = StoredTargets & {
   removedFromLibrary?: string[];
   /** Left out: the defaults of VMM. */
   placement?: PlacementSettings;
+  runbook?: OwnRunbook;
   /** Set for an imported datacenter. */
   assumptions?: Assumption[];
   evidence?: ImportEvidence[];

@@ -119,6 +119,7 @@ export function* buildInSlices(scenario: Scenario, seed: string): Sliced<World> 
     world.datacenter.imported = [...openTopics(scenario), ...brokenParts(scenario, names)];
   if (scenario.customers) world.customers = scenario.customers;
   if (scenario.placement) world.placement = scenario.placement;
+  if (scenario.runbook) world.runbook = scenario.runbook;
   yield;
   startSeries(world);
   awaitWindows(world);

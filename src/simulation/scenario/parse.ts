@@ -153,6 +153,7 @@ const toScenario = (file: DatacenterFile): Scenario => ({
   ...(file.library && { library: file.library }),
   ...(file.removedFromLibrary && { removedFromLibrary: file.removedFromLibrary }),
   ...(file.placement && { placement: file.placement }),
+  ...(file.runbook && { runbook: file.runbook }),
   ...(file.assumptions && { assumptions: file.assumptions }),
   ...(file.evidence && { evidence: file.evidence }),
   ...(file.namesInFiles && { namesInFiles: file.namesInFiles }),

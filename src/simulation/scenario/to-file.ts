@@ -119,6 +119,7 @@ export const toFile = (scenario: Scenario): Plain => ({
   ...(scenario.library && { library: scenario.library }),
   ...(scenario.removedFromLibrary && { removedFromLibrary: scenario.removedFromLibrary }),
   ...(scenario.placement && { placement: scenario.placement }),
+  ...(scenario.runbook && { runbook: scenario.runbook }),
   ...(scenario.assumptions && { assumptions: scenario.assumptions }),
   ...(scenario.evidence && { evidence: scenario.evidence }),
   ...(scenario.namesInFiles && { namesInFiles: scenario.namesInFiles }),

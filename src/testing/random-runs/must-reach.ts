@@ -160,6 +160,7 @@ const NEVER_GIVEN: readonly CommandName[] = [
   'writeNote',
   'saveNote',
   'setTargets',
+  'setRunbook',
 ];
 
 const SELDOM_REFUSED: readonly RefusalCode[] = [

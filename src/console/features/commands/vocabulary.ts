@@ -157,6 +157,7 @@ const COMMANDS: Partial<Record<string, Row>> & Record<Exclude<CommandName, 'inje
   changeCustomers: ['user', 'Change the number of customers', 'growth, slider, capacity, more load'],
   configureMoney: ['chart', 'Change the cost figures', 'money, prices, currency, employees, sales'],
   setTargets: ['chart', 'Change the targets', 'RTO, RPO, recovery objectives, already owned'],
+  setRunbook: ['chart', 'Change the runbook', 'own steps, owners, phone numbers'],
   changeDriveLetter: ['lun', 'Change the drive letter of {lun}', 'mount point, guid path'],
   rebalanceLuns: ['array', 'Rebalance the LUNs of {array}', 'redistribute, preferred controller'],
   ...VMWARE_VOCABULARY,

@@ -32,7 +32,7 @@ export const foundFaults = ({ orders, evidence = [] }: Scenario): TimedAction[] 
 
 /** Actions that affect no failover. */
 const OF_NO_FAILOVER =
-  /^(add|change|remove)Service$|^changeCustomers$|^(configureMoney|setTargets)$|HostGroup$/;
+  /^(add|change|remove)Service$|^changeCustomers$|^(configureMoney|setTargets|setRunbook)$|HostGroup$/;
 
 /**
  * Whether the actions changed more than names and business figures, apart from injecting the faults that the import

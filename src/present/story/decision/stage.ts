@@ -40,7 +40,14 @@ export type StagedDesign = {
 };
 
 /** Actions that leave nothing behind in a repaired datacenter, or whose result the file of the story has already. */
-const NOT_REPEATED = new Set(['injectFault', 'healFault', 'healEverything', 'configureMoney', 'setTargets']);
+const NOT_REPEATED = new Set([
+  'injectFault',
+  'healFault',
+  'healEverything',
+  'configureMoney',
+  'setTargets',
+  'setRunbook',
+]);
 
 /** How long a beat continues after its last change: a glance, or until services have recovered or a host has shut down. */
 const [GLANCE_MS, FINISHING_MS] = [5 * SECOND, 6 * MINUTE];

@@ -1,6 +1,7 @@
 /** The one rule for what is private. Exports ask before they send it, and the one file before it stores it. */
 import { hasEnteredMoney } from '../business-figures/entered-money.ts';
 import type { Scenario } from '../scenario.ts';
+import { hasRunbook } from '../runbook/runbook.ts';
 
 /** Matches the name of an assessed datacenter, the only mark that earlier versions of the assessment left. */
 export const ASSESSED = /^[\d,]+\sconverted\sservers? on [\d,]+ hosts/;
@@ -14,9 +15,12 @@ export const hasRealNames = (
 ): boolean =>
   datacenter.realNames ?? (datacenter.assumptions !== undefined || ASSESSED.test(datacenter.name ?? ''));
 
-/** Whether a datacenter has real names or entered money. `work` is what goes with it, such as its actions. */
+/** Whether plain data has entered money, or the people and phone numbers of a runbook. */
+export const hasPrivateEntries = (data: unknown): boolean => hasEnteredMoney(data) || hasRunbook(data);
+
+/** Whether a datacenter has real names or private entries. `work` is what goes with it, such as its actions. */
 export const isPrivate = (datacenter: Parameters<typeof hasRealNames>[0], work?: unknown): boolean =>
-  hasRealNames(datacenter) || hasEnteredMoney([datacenter, work]);
+  hasRealNames(datacenter) || hasPrivateEntries([datacenter, work]);
 
 /** Like `isPrivate`, for a drill file. */
 export const isPrivateDrill = (file: unknown): boolean =>

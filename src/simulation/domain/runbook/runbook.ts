@@ -20,7 +20,7 @@ export type OwnStep = {
   timing: (typeof STEP_TIMINGS)[number];
 };
 
-export type Contact = { name: string; phone?: string | undefined; role?: StepRole | undefined };
+export type Contact = { name: string; phone?: string | undefined; roles?: StepRole[] | undefined };
 
 /** A step's `owner` is the `name` of a contact, so a phone number is entered once. */
 export type OwnRunbook = { steps: OwnStep[]; contacts: Contact[]; notes?: string | undefined };
@@ -45,3 +45,12 @@ export const blockingMs = (runbook: Steps | undefined, failure: FailureKind): Si
   (runbook?.steps ?? [])
     .filter(({ timing, failures }) => timing === 'blocking' && failures.includes(failure))
     .reduce((sum, { minutes }) => sum + minutes * MINUTE, 0);
+
+/** The `command` in the event of `setRunbook`. */
+export const RUNBOOK_COMMAND = 'Change runbook';
+
+/** Searches plain data of any format for a runbook, or for an action that enters one. */
+export const hasRunbook = (data: unknown): boolean =>
+  typeof data === 'object' &&
+  data !== null &&
+  (('contacts' in data && 'steps' in data) || Object.values(data).some(hasRunbook));

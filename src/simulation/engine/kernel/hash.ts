@@ -42,6 +42,7 @@ const restOf = (world: World): unknown[] => [
   ...(world.money ? [world.money] : []),
   ...(world.customers ? [world.customers] : []),
   ...(world.placement ? [world.placement] : []),
+  ...(world.runbook ? [world.runbook] : []),
   ...Object.entries(storedTargets(world)),
 ];
 

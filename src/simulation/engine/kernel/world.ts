@@ -13,6 +13,7 @@ import type { Priority } from './priority.ts';
 import type { Queue } from './queue.ts';
 import type { RandomStream } from './random.ts';
 import type { StoredTargets } from '../../domain/targets/stored-targets.ts';
+import type { OwnRunbook } from '../../domain/runbook/runbook.ts';
 
 /** The entity that owns a queue entry. The entry runs only if the entity's `timer` still holds its `seq`. */
 export type TimerOwner = { [K in Timed]: { kind: K; id: IdOf<K> } }[Timed];
@@ -94,6 +95,7 @@ export type World = Tables & {
   customers?: Customers;
   /** If absent, the defaults of VMM apply. */
   placement?: PlacementSettings;
+  runbook?: OwnRunbook;
   /** If absent, the services are derived from the roles of the virtual machines. */
   services?: Service[];
   nextSeq: number;

@@ -26,6 +26,7 @@ import {
   type World,
 } from '../kernel/world.ts';
 import { storedTargets, type StoredTargets } from '../../domain/targets/stored-targets.ts';
+import type { OwnRunbook } from '../../domain/runbook/runbook.ts';
 
 export type StoredWorld = StoredTargets & {
   version: number;
@@ -36,6 +37,7 @@ export type StoredWorld = StoredTargets & {
   money?: OwnMoney;
   customers?: Customers;
   placement?: PlacementSettings;
+  runbook?: OwnRunbook;
   services?: Service[];
   nextSeq: number;
   nextFact: SimEventId;
@@ -72,6 +74,7 @@ export const commonForm = (world: Omit<World, 'version' | 'queue' | 'history' | 
   ...storedTargets(world),
   ...(world.customers && { customers: world.customers }),
   ...(world.placement && { placement: world.placement }),
+  ...(world.runbook && { runbook: world.runbook }),
   ...(world.services && { services: world.services }),
   nextSeq: world.nextSeq,
   nextFact: world.nextFact,

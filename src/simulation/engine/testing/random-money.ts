@@ -8,6 +8,13 @@ export const MONEY_GENERATORS = {
     name: 'configureMoney',
     args: { employees: dice.pick([0, 200, 5_000]), currency: dice.pick(['$', '€']) },
   }),
+  setRunbook: (_: Engine, dice: Dice): { name: 'setRunbook'; args: Args<'setRunbook'> } => ({
+    name: 'setRunbook',
+    args: {
+      steps: [{ text: 'Evacuate', failures: ['site'], minutes: dice.pick([5, 15]), timing: 'blocking' }],
+      contacts: [{ name: 'Shift lead', phone: '555-0110', roles: ['manager'] }],
+    },
+  }),
   setTargets: (_: Engine, dice: Dice): { name: 'setTargets'; args: Args<'setTargets'> } => ({
     name: 'setTargets',
     args: { hostMinutes: dice.pick([0, 15, null]), alreadyOwned: dice.pick([true, false]) },

@@ -51,6 +51,7 @@ import { replicaActions } from '../manage/replica/actions.ts';
 import { upgradeHost } from '../manage/upgrades/upgrade-host.ts';
 import { upgradeCluster } from '../manage/upgrades/upgrade-cluster.ts';
 import { updateFunctionalLevel, updateStoragePool } from '../manage/upgrades/functional-level.ts';
+import { setRunbook } from '../business/runbook.ts';
 
 const injectFault: CommandRule<'injectFault'> = (ctx, { fault }) => {
   const refusal = checkFault(ctx.world, fault);
@@ -120,6 +121,7 @@ const rules: CommandRules = {
   ...serviceActions,
   configureMoney,
   setTargets,
+  setRunbook,
   changeCustomers,
   changeDriveLetter,
   rebalanceLuns,

@@ -53,6 +53,7 @@ import {
   placement,
 } from './management-schema.ts';
 import { coreSettingFields, diskSettingFields, ownResource } from './own-settings-schema.ts';
+import { runbook } from './runbook-schema.ts';
 
 const GIGANTIC_MB = 1_048_576;
 const keysOf = <K extends string>(table: Record<K, unknown>) => Object.keys(table) as [K, ...K[]];
@@ -499,6 +500,7 @@ export const datacenterFile = z.strictObject({
   services: serviceList.optional(),
   money: money.optional(),
   ...TARGET_FIELDS,
+  runbook: runbook.optional(),
   customers: customers.optional(),
   assumptions: assumptions.optional(),
   evidence: evidence.optional(),

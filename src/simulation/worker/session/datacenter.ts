@@ -1,7 +1,6 @@
 /** The open datacenter, and the messages and stored records that are made from it. */
 import { namesInFilesOf } from '../../domain/import/names-in-files.ts';
-import { hasRealNames } from '../../domain/import/real-names.ts';
-import { hasEnteredMoney } from '../../domain/business-figures/entered-money.ts';
+import { hasPrivateEntries, hasRealNames } from '../../domain/import/real-names.ts';
 import type { Engine } from '../../engine/wiring/core.ts';
 import type { DatacenterInfo, PlaybackState } from '../../protocol/frames.ts';
 import type { Crash } from '../../protocol/messages.ts';
@@ -46,13 +45,15 @@ const hasMoneyIn = (list: readonly unknown[] | undefined): boolean => {
   if (!Array.isArray(list)) return false;
   const { length = 0, isFound = false } = searched.get(list) ?? {};
   if (isFound || length === list.length) return isFound;
-  searched.set(list, { length: list.length, isFound: hasEnteredMoney(list.slice(length)) });
+  searched.set(list, { length: list.length, isFound: hasPrivateEntries(list.slice(length)) });
   return hasMoneyIn(list);
 };
 
-/** Whether money was entered at any time, on any branch: a file has the whole history, even what Undo has taken back. */
+/** Whether money or a runbook was entered at any time, on any branch: a file has the whole history, even what Undo has taken back. */
 export const hasMoneyInHistory = ({ record, engine, entries, tree }: Datacenter): boolean =>
-  hasEnteredMoney([{ money: record.scenario.money }, { money: engine?.world.money }]) ||
+  hasPrivateEntries(
+    [record.scenario, engine?.world].map((it) => ({ money: it?.money, runbook: it?.runbook })),
+  ) ||
   hasMoneyIn(record.scenario.orders) ||
   hasMoneyIn(entries) ||
   tree.branches.some(({ parked }) => hasMoneyIn(parked?.entries));

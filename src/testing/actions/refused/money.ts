@@ -13,4 +13,5 @@ export const REFUSED_OF_MONEY: RefusedActionCase[] = [
     pastReader: true,
   }),
   refused('no target', { do: 'setTargets' }, 'nothing-to-change hostMinutes'),
+  refused('the present runbook', { do: 'setRunbook' }, 'nothing-to-change steps'),
 ];

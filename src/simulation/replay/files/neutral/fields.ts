@@ -16,7 +16,7 @@ const WITHOUT_NAMES = new Set(
   letter longest lostMemory macType machines media memoryStatus moveType mpio newLunKind node obtained offlineAction os outage parked path paths place
   plan power powerPlan priority profile purpose quorumModel raid readyWhen refused resiliency resiliencyLevel restartAction restarted
   result role roles failedTests functionalLevel spareVotes stage startAction startsAt state test times tip topic transfer transport type unavailable updates used
-  lacks poolOs proAutomation removedFromLibrary session vendor version votes watts when checked notChecked notInFiles product`.split(
+  failures timing lacks poolOs proAutomation removedFromLibrary session vendor version votes watts when checked notChecked notInFiles product`.split(
     /\s+/,
   ),
 );
@@ -40,13 +40,16 @@ const STEMS: Partial<Record<string, string>> = {
   affinityRule: 'Rule',
   antiAffinity: 'Class',
   checkpoint: 'Checkpoint',
+  contacts: 'Contact',
   disk: 'Disk',
   disks: 'Disk',
   fileServers: 'FS',
   inSet: 'Set',
   needsSets: 'Set',
   newLun: 'NEWLUN',
+  phone: 'Phone',
   team: 'Team',
+  text: 'Step',
 };
 
 /**
@@ -74,6 +77,7 @@ const formsWith = (names: NeutralNames): Partial<Record<string, Replace>> => {
   const macOf = (n: number) => `02-00${n.toString(16).toUpperCase().padStart(8, '0').replace(/../g, '-$&')}`;
   return {
     description: () => '',
+    notes: () => '',
     seed: neutralSeed,
     // Uses the addresses that RFC 2544 reserves for tests, which no company has.
     subnet: (text) => `198.${18 + (subnet(text) >> 8)}.${subnet(text) & 255}.0/24`,

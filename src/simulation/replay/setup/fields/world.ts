@@ -48,6 +48,7 @@ export const WORLD_FIELDS = {
   keepsPlatform: 'copied',
   customers: 'copied',
   placement: 'copied',
+  runbook: 'copied',
   money: 'setting',
   services: SERVICE_FIELDS,
   clusters: CLUSTER_FIELDS,

@@ -43,9 +43,9 @@ const asEdit = (before: Scenario, edited: Scenario): Scenario => {
 };
 
 export const createDesignChanges = (link: Link, mine: MyDatacenters, base: URL): DesignChanges => {
-  const present = async () => valueOrThrow(await link.ask('saved', { withState: false }));
-  const changeable = async () => {
-    const saved = await present();
+  const present = async (withState = false) => valueOrThrow(await link.ask('saved', { withState }));
+  const changeable = async (withState?: boolean) => {
+    const saved = await present(withState);
     if (saved.open.isExercise) throw new Error(IN_EXERCISE);
     return saved;
   };
@@ -64,7 +64,7 @@ export const createDesignChanges = (link: Link, mine: MyDatacenters, base: URL):
   };
 
   const change: DesignChanges['change'] = async (make, input) => {
-    const saved = await changeable();
+    const saved = await changeable(true);
     const next = await make(saved);
     const opened = await mine
       .openChanged(next, input)

@@ -62,14 +62,14 @@ it('given an import with an action, when an answer and two changes are applied, 
   expect([await summaryOf(first), await entriesOf(first)]).toEqual([original, ['Main']]);
   await first.until(changes.apply(fix));
   await first.until(changes.apply(MORE));
-  expect(await summaryOf(first)).toEqual(['Main (changed)', 3, ['pauseVm']]);
+  expect(await summaryOf(first)).toEqual(['Main (changed)', 3, []]);
   expect(await entriesOf(first)).toEqual(['Main (changed)']);
 
   const tab = await openTab(await profile.start());
   expect(await appliedIn(tab)).toEqual([ONE_SITE, fix, MORE]);
   const undo = async () => tab.until(tab.files.designs.undo());
   await undo();
-  expect(await summaryOf(tab)).toEqual(['Main (changed)', 2, ['pauseVm']]);
+  expect(await summaryOf(tab)).toEqual(['Main (changed)', 2, []]);
   await undo();
   expect([await summaryOf(tab), await appliedIn(tab)]).toEqual([original, [ONE_SITE]]);
   await undo();

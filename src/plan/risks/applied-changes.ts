@@ -1,4 +1,4 @@
-/** Applies a fix from Risks, a new import or answers to the open datacenter. The changed design has the same history. */
+/** Applies a fix from Risks, a new import or answers to the open datacenter. A fix starts it again; the others keep its history. */
 import type { Answers } from '../inventory-facts/model/fact.ts';
 import { hasRealNames } from '../../simulation/domain/import/real-names.ts';
 import { isTried, type FixCandidate } from '../../simulation/domain/replay/applied-change.ts';
@@ -12,6 +12,7 @@ import type { History } from '../../simulation/what-if/history.ts';
 import { changedName } from '../../console/datacenters/version-name.ts';
 import type { DatacenterFiles } from '../../console/datacenters/datacenter-files.ts';
 import type { DesignChanges } from '../../console/datacenters/design-changes.ts';
+import { ownActions } from '../../console/datacenters/my-datacenters.ts';
 import { importOf } from '../import/kept-import.ts';
 
 export type AppliedChanges = DesignChanges & {
@@ -27,14 +28,20 @@ const leftOutText = ([first, ...more]: readonly string[]): string | undefined =>
   first &&
   `Left out of the new import${more.length > 0 ? `, with ${formatQuantity(more.length, 'more step')}` : ''}: ${first} Undo returns to the earlier import.`;
 
+const STARTED_AGAIN =
+  'The changed datacenter starts again with your settings. Undo brings back the earlier one with its history.';
+
 export const createAppliedChanges = (files: DatacenterFiles): AppliedChanges => {
   const change = (
-    make: (history: History) => Promise<ReturnType<typeof applyFix | typeof reimported>>,
+    make: (
+      history: History,
+      state: { version: number },
+    ) => Promise<ReturnType<typeof applyFix | typeof reimported>>,
     rename: (name: string) => string,
     input?: ImportInput,
   ) =>
     files.designs.change(async ({ scenario, past }) => {
-      const made = await make({ ...past, scenario });
+      const made = await make({ ...past, state: null, scenario }, past.state!);
       if ('reason' in made) throw new Error(made.reason);
       return {
         scenario: {
@@ -51,7 +58,10 @@ export const createAppliedChanges = (files: DatacenterFiles): AppliedChanges => 
           shown: '',
           state: null,
         },
-        notice: leftOutText(made.leftOut),
+        notice:
+          made.at === 0 && made.actions.length === 0 && ownActions(past) > 0
+            ? STARTED_AGAIN
+            : leftOutText(made.leftOut),
       };
     }, input);
 
@@ -59,7 +69,7 @@ export const createAppliedChanges = (files: DatacenterFiles): AppliedChanges => 
     ...files.designs,
     apply: (trial) =>
       change(
-        (history) => askCost('applyFix', [history, trial]),
+        (history, state) => askCost('applyFix', [history, state, trial]),
         (name) => (isTried(trial) ? changedName(name) : name),
       ),
     reimport: async (file, input) => {

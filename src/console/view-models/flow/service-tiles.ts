@@ -1,9 +1,8 @@
 /** The service tiles of a picture, each with its users and a short note on what they are waiting for. */
-import { waitingOf } from '../../../simulation/domain/services/people.ts';
 import type { Blocker, Obstacle } from '../../../simulation/domain/diagnosis.ts';
 import { timeLeftText } from '../../../simulation/domain/diagnosis/wording.ts';
 import type { Vm } from '../../../simulation/domain/records/virtual-machines.ts';
-import type { AwaitedMember, UsedService } from '../../../simulation/domain/services/work.ts';
+import { waitingOf, type AwaitedMember, type UsedService } from '../../../simulation/domain/services/work.ts';
 import { formatCount, formatQuantity } from '../../../lib/format/format.ts';
 import { blockedIn, isFrozenIn } from '../../store/selectors/blocked.ts';
 import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';

@@ -9,14 +9,13 @@ import { type FailureOutcome, targetRowOf } from '../model/table.ts';
 import { staysDown } from '../../risks/model/analysis.ts';
 import type { FixCandidate, Fix } from '../../../simulation/domain/replay/applied-change.ts';
 import { named } from '../../../simulation/engine/checks/names.ts';
-import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { MEMORY_SHARES, unplacedMachinesIn, settingsFor } from '../../risks/worker/candidates.ts';
 import { revised } from '../../risks/worker/fixes.ts';
 import { findRemedy } from '../../risks/worker/remedy.ts';
 import type { Testbed } from '../../risks/worker/testbed.ts';
 import { Variants } from '../../risks/worker/variants.ts';
 import { applyChange } from '../../../simulation/what-if/changes/apply.ts';
-import type { History } from '../../../simulation/what-if/history.ts';
+import type { OpenedDatacenter } from '../../risks/worker/setup.ts';
 import { fewerHosts } from './fewer-hosts.ts';
 import { withOrderedMemory, memoryToShrink, withMemory } from './ordered-memory.ts';
 import { playing, singleLinksIn } from './outcomes.ts';
@@ -182,16 +181,20 @@ export const withNewReplicaHosts = (fixCandidate: FixCandidate): FixCandidate | 
 };
 
 /**
- * Variants that apply `settings` before each candidate. With `repairs`, the history's faults are repaired too, so that
- * they cannot make a fix fail.
+ * Variants that apply `settings` before each candidate. With `repairs`, what the file has broken is repaired too, so
+ * that it cannot make a fix fail. Cost judges the repaired datacenter anyway, so no fix names the repair.
  */
 class VariantsAfter extends Variants {
   settings = fixCandidateOf();
   repairs = false;
 
-  override testbedWith(fixCandidate: FixCandidate, original: World) {
+  override asTested(fixCandidate: FixCandidate): FixCandidate {
+    return fixCandidate;
+  }
+
+  override testbedWith(fixCandidate: FixCandidate) {
     const both = joined([this.settings, fixCandidate]);
-    return super.testbedWith({ ...both, repairs: both.repairs || this.repairs }, original);
+    return super.testbedWith({ ...both, repairs: both.repairs || this.repairs });
   }
 }
 
@@ -208,10 +211,10 @@ function* withSettings({ each, testbed }: Played, variants: VariantsAfter): Gene
   const before = variants.settings;
   for (const changes of new Map(asked.map((it) => [JSON.stringify(it), it])).values()) {
     const more = joined([variants.settings, fixCandidateOf(...changes)]);
-    if (!('reason' in variants.planWith(more))) variants.settings = more;
+    if (!('reason' in variants.fileWith(more))) variants.settings = more;
   }
   const next =
-    variants.settings.changes.length > before.changes.length && variants.testbedWith(fixCandidateOf(), world);
+    variants.settings.changes.length > before.changes.length && variants.testbedWith(fixCandidateOf());
   if (!next || 'reason' in next) return { each, testbed };
   const after = each.filter(({ kind }) => kind === 'storage' || kind === 'site');
   for (const kind of ['host', 'switch', 'patching'] as const)
@@ -222,10 +225,10 @@ function* withSettings({ each, testbed }: Played, variants: VariantsAfter): Gene
 /** Returns all fix candidates. The first has no changes. */
 export function* fixCandidatesFor(
   played: Played,
-  history: History,
+  { opened, setup: file }: { opened: OpenedDatacenter; setup: Scenario },
   repairs: boolean,
 ): Generator<void, FixCandidate[]> {
-  const [file, variants] = [history.scenario, Object.assign(new VariantsAfter(history), { repairs })];
+  const variants = Object.assign(new VariantsAfter(opened, file), { repairs });
   const { each, testbed } = yield* withSettings(played, variants);
   const ofHosts = each.filter(({ kind }) => targetRowOf(kind) === 'host');
   const ofParts = each.filter(({ kind, shown }) => kind === 'storage' && shown?.failure.kind !== 'array');

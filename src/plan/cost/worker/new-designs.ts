@@ -22,7 +22,8 @@ import {
   storageLike,
   withFabricFor,
 } from './hardware.ts';
-import { companyIn, machinesIn } from './machines.ts';
+import { companyIn, untiedIn } from './company.ts';
+import { machinesIn } from './machines.ts';
 import {
   type SizedHostGroup,
   type HardwareMarket,
@@ -79,6 +80,7 @@ const addMachines = (
   draft: DatacenterDraft,
   groups: readonly SizedHostGroup[],
   { storage, copy }: DesignRecipe,
+  settingsOf: ReturnType<typeof untiedIn>,
 ): void => {
   const isSingle = storage === 'local';
   const alone = isSingle && { startsIfRunning: true, checkHeartbeat: false, antiAffinity: [] };
@@ -90,7 +92,7 @@ const addMachines = (
       machines.map((machine) => ({ machine, on: host.name, luns: [lun.name] })),
     )
     .toSorted((a, b) => numberOf(a.machine.id) - numberOf(b.machine.id))
-    .map(({ machine, ...place }) => ({ ...machine.settings, ...place, ...alone }));
+    .map(({ machine, ...place }) => ({ ...settingsOf(machine), ...place, ...alone }));
 };
 
 /**
@@ -133,11 +135,15 @@ export class BuildCache {
 /** Returns a function that builds a recipe, or says why the machines cannot run on it. */
 export const builderFor = (
   world: World,
-  original: Scenario,
+  setup: Scenario,
   imported: ImportFindings | undefined,
   cache = new BuildCache(),
 ) => {
   const [market, estates] = [marketIn(world), machinesIn(world, imported)];
+  const states = new Map(estates.flat().map(({ settings }) => [settings.name, settings.state]));
+  // The world can have fewer machines than the setup, if a part of the datacenter is planned.
+  const vms = setup.vms.flatMap((vm) => (states.has(vm.name) ? { ...vm, state: states.get(vm.name)! } : []));
+  const [company, settingsOf] = [companyIn({ ...setup, vms }), untiedIn(setup)];
   const known = new Map<string, SizedHostGroup[][]>();
   const groupsFor = (wanted: SizingRequirements, chosen: ChosenHosts = []): SizedHostGroup[] => {
     const key = [wanted.storage, wanted.sites, wanted.min, wanted.max].join();
@@ -152,7 +158,7 @@ export const builderFor = (
     if (assumes(imported, 'missing-machines'))
       return { reason: 'New hosts cannot be sized, because the files do not list all machines.' };
     const { storage, copy } = recipe;
-    const file = companyIn(world, original);
+    const file = structuredClone(company);
     const groups = recipe.merges
       ? sizeHostGroups(estates.flat(), recipe, market)
       : groupsFor(recipe, parts.hosts);
@@ -164,7 +170,7 @@ export const builderFor = (
       groups,
       copy === 'stretched',
     );
-    addMachines(draft, groups, recipe);
+    addMachines(draft, groups, recipe, settingsOf);
     for (const { lun } of file.guestClusters!)
       if (lun) addToArray(draft, [{ name: lun, sizeMB: named(world, 'luns', lun)!.sizeMB, letter: null }]);
     if (copy === 'standby') addReplicaHosts(draft, copies());

@@ -1,17 +1,16 @@
 /** Closes an owner's second site, so that buying new hosts is not the only way to save its cost. */
 
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
-import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { parseScenario } from '../../../simulation/scenario/parse.ts';
 import { toFile } from '../../../simulation/scenario/to-file.ts';
 import { forget, moveMachines } from '../../../simulation/what-if/changes/one-node-less.ts';
-import { companyIn } from './machines.ts';
+import { companyIn } from './company.ts';
 
 /** Returns the file without its second site; null if a machine depends on that site. */
-export const inOneSite = (world: World, original: Scenario): Scenario | null => {
+export const inOneSite = (original: Scenario): Scenario | null => {
   const { networks, hosts, arrays, clusters, vms, guestClusters } = structuredClone(original);
   const file = {
-    ...companyIn(world, original),
+    ...companyIn(original),
     networks,
     hosts,
     arrays,

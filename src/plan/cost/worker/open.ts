@@ -2,24 +2,15 @@
 
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import type { DesignSource } from '../model/table.ts';
-import { stopOf } from '../../../simulation/domain/outages/freezes.ts';
 import { MINUTE } from '../../../simulation/domain/units.ts';
 import type { RisksJob } from '../../risks/model/analysis.ts';
 import { restoreEngine } from '../../../simulation/engine/engine.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
-import { isOutOfRepair } from '../../risks/worker/broken.ts';
+import { needsRepair } from '../../risks/worker/setup.ts';
 import { savedAtStart, savedOf } from '../../risks/worker/job.ts';
 import { openForAnalysis } from '../../risks/worker/open.ts';
 import { atRest } from '../../years/worker/at-rest.ts';
 import { appliedWithQuote } from './applied/answer.ts';
-
-/**
- * Whether to repair the datacenter before judging it: if a failure has stopped a machine, or anything is broken. An
- * import keeps its broken parts unless there is such a stop. A freeze is none: an imported dead path begins with one.
- */
-export const needsRepair = (world: World, { assumptions }: Scenario): boolean =>
-  Object.values(world.vms).some((vm) => stopOf(vm)?.planned === false) ||
-  (!assumptions && isOutOfRepair(world));
 
 /**
  * Advances to a full minute. Heartbeats and health checks repeat within a minute, so results would otherwise depend on
@@ -38,9 +29,12 @@ export const repaired = (world: World, file: Scenario): World =>
 /** Returns the job (a saved datacenter) on which the Risks page replays a failure of a design. */
 export const jobOf = (job: RisksJob, source: DesignSource): RisksJob => {
   if (source.kind !== 'open' && source.scenario) return { saved: savedAtStart(source.scenario) };
-  const { history, world } = openForAnalysis(job.saved);
-  const result = source.kind !== 'fixed' ? { made: history, world } : appliedWithQuote(history, source.trial);
+  const opened = openForAnalysis(job.saved);
+  const result =
+    source.kind === 'fixed'
+      ? { ...appliedWithQuote(opened, source.trial), actions: [] }
+      : { ...opened.history, world: opened.world };
   if ('reason' in result) throw new Error(result.reason);
-  const { scenario, actions } = result.made;
-  return { saved: savedOf(scenario, repaired(result.world, scenario), actions) };
+  const { scenario, world, actions } = result;
+  return { saved: savedOf(scenario, repaired(world, scenario), actions) };
 };

@@ -26,7 +26,7 @@ import { freeName } from '../../../simulation/what-if/changes/edit.ts';
 import { isInService, moveMachines, forget } from '../../../simulation/what-if/changes/one-node-less.ts';
 import type { Baseline } from './baseline.ts';
 import { localClustersIn } from './local-machines.ts';
-import { type WorkloadVm, companyIn, machinesIn } from './machines.ts';
+import { type WorkloadVm, machinesIn } from './machines.ts';
 import { marketIn } from './new-designs.ts';
 import { type HardwareMarket, spaceMB, drivesFor } from './sizing.ts';
 import { inVolumes } from '../../../simulation/domain/storage/volume-limits.ts';
@@ -205,7 +205,7 @@ export const regroupedFile = (
   steps: readonly Regrouping[],
   { imported, vmware }: Baseline,
 ): Scenario | null => {
-  const file = { ...structuredClone(original), money: companyIn(world, original).money, alreadyOwned: true };
+  const file = { ...structuredClone(original), alreadyOwned: true };
   const machines = new Map(
     machinesIn(world, imported)
       .flat()

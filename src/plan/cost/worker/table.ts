@@ -31,14 +31,14 @@ import { savedAtStart } from '../../risks/worker/job.ts';
 import { openForAnalysis } from '../../risks/worker/open.ts';
 import { Testbed } from '../../risks/worker/testbed.ts';
 import { Variants } from '../../risks/worker/variants.ts';
-import type { History } from '../../../simulation/what-if/history.ts';
+import { needsRepair, planSetupOf, type OpenedDatacenter } from '../../risks/worker/setup.ts';
 import { type Baseline, baselineOf } from './baseline.ts';
 import { type BuiltDesign, designCandidatesOf, withQuotes } from './candidates.ts';
 import { fixCandidatesFor, withNewReplicaHosts } from './fixes.ts';
 import { demandIn } from './machines.ts';
 import { type BuildCache, builderFor, mergingRecipesFor, recipesFor } from './new-designs.ts';
 import { inOneSite } from './one-site.ts';
-import { needsRepair, repaired } from './open.ts';
+import { repaired } from './open.ts';
 import { playing } from './outcomes.ts';
 import { OwnParts } from './own-parts.ts';
 import { regroupedFile, regroupingsFor } from './regrouping.ts';
@@ -101,7 +101,8 @@ const outlineOf = (world: World): string => {
 };
 
 export class DesignComparison {
-  readonly #history: History;
+  readonly #opened: OpenedDatacenter;
+  readonly #setup: Scenario;
   readonly #open: BuiltDesign;
   readonly #baseline: Baseline;
   readonly #facts: Pick<DesignTable, 'demand' | 'licenses' | 'isRepaired'>;
@@ -119,16 +120,15 @@ export class DesignComparison {
     return Object.keys(opened.world.vms).length === 0 ? null : new DesignComparison(opened, cache);
   }
 
-  private constructor(
-    { history, world: savedWorld }: ReturnType<typeof openForAnalysis>,
-    cache?: BuildCache,
-  ) {
-    const { scenario } = history;
+  private constructor(opened: OpenedDatacenter, cache?: BuildCache) {
+    const [{ scenario }, savedWorld] = [opened.history, opened.world];
+    // The setup is read first, because a repair changes the world.
+    [this.#opened, this.#setup] = [opened, planSetupOf(opened)];
     const isRepaired = needsRepair(savedWorld, scenario);
     const world = repaired(savedWorld, scenario);
     const imported = importedIn(world, scenario);
     const baseline = baselineOf(world, scenario, imported);
-    [this.#history, this.#baseline] = [history, baseline];
+    this.#baseline = baseline;
     this.#open = { source: { kind: 'open' }, world, origins: scenario };
     this.#facts = {
       demand: demandIn(world, imported),
@@ -136,7 +136,7 @@ export class DesignComparison {
       isRepaired,
     };
     this.#add('yours', this.#open);
-    this.#build = builderFor(world, scenario, imported, cache);
+    this.#build = builderFor(world, this.#setup, imported, cache);
     for (const recipe of [...recipesFor(world), ...mergingRecipesFor(world, imported)]) {
       const built = this.#build(recipe);
       if ('reason' in built) this.#leftOut.add(built.reason);
@@ -218,50 +218,49 @@ export class DesignComparison {
    * clusters.
    */
   #otherStarts(): Start[] {
-    const [{ world, origins }, { imported, owned }] = [this.#open, this.#baseline];
+    const [{ world }, setup, { imported, owned }] = [this.#open, this.#setup, this.#baseline];
     if (!imported) {
-      const file = owned.sites === 2 && inOneSite(world, origins);
+      const file = owned.sites === 2 && inOneSite(setup);
       return file ? [{ id: 'one-site', file }] : [];
     }
-    return regroupingsFor(origins, imported).flatMap((regrouped, i) => {
-      const file = regroupedFile(world, origins, regrouped, this.#baseline);
+    return regroupingsFor(setup, imported).flatMap((regrouped, i) => {
+      const file = regroupedFile(world, setup, regrouped, this.#baseline);
       return file ? { id: `regrouped-${i + 1}`, file, regrouped } : [];
     });
   }
 
   *#addFixed({ id, file, regrouped }: Start): Generator<void> {
-    const { history, world } = file
-      ? openForAnalysis(savedAtStart(file))
-      : { ...this.#open, history: this.#history };
+    const opened = file ? openForAnalysis(savedAtStart(file)) : this.#opened;
+    const [{ world }, setup] = file ? [opened, opened.history.scenario] : [this.#open, this.#setup];
     const played: Played = file ? { world, origins: file, outcomes: {} } : this.#entries[0];
-    // Skip this start if its file lacks machines that were added or resized later.
+    // Skip this start if some machines no longer run in it.
     const [demand, wanted] = [demandIn(world, importedIn(world, played.origins)), this.#facts.demand];
     if (regrouped ? demand.vcpus !== wanted.vcpus : !same(demand, wanted)) return;
     const each = yield* play(played);
     yield;
     const repairs = !file && this.#facts.isRepaired === true;
-    const fixCandidates = yield* fixCandidatesFor({ each, testbed: played.testbed! }, history, repairs);
-    const variants = new Variants(history);
+    const fixCandidates = yield* fixCandidatesFor(
+      { each, testbed: played.testbed! },
+      { opened, setup },
+      repairs,
+    );
+    const variants = new Variants(opened, setup);
     const builtWith = (fixCandidate: FixCandidate | false): BuiltDesign | null => {
-      const result = fixCandidate && appliedWorld(history, fixCandidate, variants);
+      const result = fixCandidate && appliedWorld(opened, fixCandidate, variants);
       if (!result) return null;
       if ('reason' in result) {
         this.#unbuilt.set(result.reason, this.#unbuilt.get(result.reason) ?? fixCandidateText(fixCandidate));
         return null;
       }
-      const after = repaired(result.world, result.made.scenario);
+      const after = repaired(result.world, result.scenario);
       if (!hasMachinesOf(this.#open.world, after)) return null;
       if (!file)
         return {
           source: { kind: 'fixed', trial: fixCandidate },
           world: after,
-          origins: result.made.scenario,
+          origins: result.scenario,
         };
-      const scenario = withQuotes(
-        { ...result.made.scenario, ownedHardware: undefined },
-        after,
-        this.#baseline,
-      );
+      const scenario = withQuotes({ ...result.scenario, ownedHardware: undefined }, after, this.#baseline);
       return {
         source: { kind: 'fixed', trial: fixCandidate, scenario, ...(regrouped && { regrouped }) },
         world: after,

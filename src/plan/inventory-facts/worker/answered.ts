@@ -7,8 +7,8 @@ import { convert } from '../../import/inventory/convert/convert.ts';
 import { readInventory } from '../../import/inventory/forms/read-inventory.ts';
 import type { Inventory, InventorySource } from '../../import/inventory/inventory.ts';
 import { parseNewScenario } from '../../../simulation/scenario/parse.ts';
-import { type Reimported, withActions, withChanges } from '../../risks/worker/applied/reimported.ts';
-import { Variants } from '../../risks/worker/variants.ts';
+import { withChanges } from '../../risks/worker/applied/reimported.ts';
+import { replayerOf, type ChangedDatacenter } from '../../risks/worker/applied/replay.ts';
 import type { History } from '../../../simulation/what-if/history.ts';
 import { answeredWithoutFiles, answerableWithoutFiles, withAppliedAnswers } from './without-files.ts';
 
@@ -20,11 +20,11 @@ export const readKept = async (kept: KeptImport | undefined): Promise<ImportOrig
 
 export class AnsweredImport {
   readonly #history: History;
-  readonly #variants: Variants;
+  readonly #replay: ReturnType<typeof replayerOf>;
   readonly #origin: ImportOrigin | undefined;
 
   constructor(history: History, origin?: ImportOrigin) {
-    [this.#history, this.#variants] = [history, new Variants(history)];
+    [this.#history, this.#replay] = [history, replayerOf(history)];
     // Converting the files again would lose what was edited by hand.
     this.#origin = history.scenario.applied?.some(({ edited }) => edited) ? undefined : origin;
   }
@@ -37,7 +37,7 @@ export class AnsweredImport {
     return [...questions.map((it) => withAppliedAnswers(it, scenario)), ...read];
   }
 
-  with(answers: Answers): { made: Reimported; world: World } | NotApplicable {
+  with(answers: Answers): { made: ChangedDatacenter; world: World } | NotApplicable {
     const { scenario: before } = this.#history;
     const next = this.#origin
       ? this.#importedAgain(this.#origin, answers)
@@ -46,7 +46,7 @@ export class AnsweredImport {
     const { scenario, leftOut } = this.#origin ? withChanges(next, before) : { scenario: next, leftOut: [] };
     const renewalQuote = Number(answers[RENEWAL] ?? before.money?.renewalQuote);
     const quoted = renewalQuote > 0 && { money: { ...scenario.money, renewalQuote } };
-    return withActions(this.#history, { scenario: { ...scenario, ...quoted }, leftOut }, this.#variants);
+    return this.#replay({ scenario: { ...scenario, ...quoted }, leftOut });
   }
 
   #converted({ inventory, choices }: ImportOrigin, answers: Answers) {
@@ -66,7 +66,7 @@ export const withAnswers = async (
   history: History,
   answers: Answers,
   kept?: KeptImport,
-): Promise<Reimported | NotApplicable> => {
+): Promise<ChangedDatacenter | NotApplicable> => {
   const result = new AnsweredImport(history, await readKept(kept)).with(answers);
   return 'reason' in result ? result : result.made;
 };

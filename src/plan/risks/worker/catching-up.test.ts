@@ -7,7 +7,7 @@ import type { TimedAction } from '../../../simulation/domain/scenario.ts';
 import { HOUR, MINUTE } from '../../../simulation/domain/units.ts';
 import { runCase } from '../../../simulation/replay/conditions/run-case.ts';
 import { productDatacenter } from '../../../testing/datacenters/product-datacenters.ts';
-import { needsRepair } from '../../cost/worker/open.ts';
+import { needsRepair } from './setup.ts';
 import { historyOf } from '../../../simulation/what-if/testing/histories.ts';
 import { savedOf } from './job.ts';
 import { analyze } from './testing/analyze.ts';

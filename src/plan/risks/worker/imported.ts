@@ -13,7 +13,6 @@ import { timedActionsOf } from '../../../simulation/engine/random-faults.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 import type { SavedAction } from '../../../simulation/protocol/saved.ts';
 import { changedClustersIn } from './changed-clusters.ts';
-import { namesToday, renamedIn } from './renamed.ts';
 
 export type Origins = Pick<Scenario, 'assumptions' | 'evidence'> &
   Partial<Pick<Scenario, 'vms' | 'applied' | 'hosts' | 'namesInFiles'>>;
@@ -127,6 +126,15 @@ const memoryTodayIn = (world: World, designed: Scenario['vms']) => {
   };
 };
 
+/**
+ * Maps each name in the file to the machine's current name, or to null if it was deleted. Machines are numbered in file
+ * order.
+ */
+const namesToday = ({ vms }: World, designed: Scenario['vms']): Map<string, string | null> =>
+  new Map(
+    designed.map(({ name }, i) => [name, Object.hasOwn(vms, `vm:${i + 1}`) ? vms[`vm:${i + 1}`].name : null]),
+  );
+
 export const importedIn = (world: World, origins: Origins, isChanged = false): ImportFindings | undefined => {
   if (!(origins.assumptions ?? origins.evidence)) return undefined;
   const { vms: designed = [] } = origins;
@@ -149,7 +157,9 @@ export const importedIn = (world: World, origins: Origins, isChanged = false): I
     idle: nodesIn(world).flatMap(({ cluster, host, isOn, paused }) =>
       isOn && !paused ? [] : { cluster, host, isOn },
     ),
-    renamed: renamedIn(today),
+    renamed: [...today].flatMap(([inFiles, name]) =>
+      name === null || name === inFiles ? [] : { name, inFiles },
+    ),
     namesInFiles: origins.namesInFiles,
     isChanged,
     changedClusters: changedClustersIn(world, origins),

@@ -26,7 +26,7 @@ import {
   unplacedMachinesIn,
   type CandidateChange,
 } from './candidates.ts';
-import { NOT_REPEATABLE, type Variants } from './variants.ts';
+import type { Variants } from './variants.ts';
 import type { Testbed } from './testbed.ts';
 import { LOSES_HOSTS } from './imported.ts';
 import { processorsWithout } from './processors.ts';
@@ -194,13 +194,14 @@ export const findRemedy = (
   };
   let last: Miss = { goal: goals[0], reasons };
   extend([], last);
-  const isHindered = open.length > 0 && !variants.isRepeatable;
   // Other changes fail to apply because the datacenter already has them, which needs no explanation.
   let whyNoNode: string | undefined;
+  // The repair alone is the smallest candidate. If it makes no difference to these cases, a fix need not name it.
+  let needsRepairs = false;
   while (open.length > 0 && tried.length < MAX_ATTEMPTS) {
     const attempt = open.sort((a, b) => sizeOf(a) - sizeOf(b)).shift()!;
-    const fixCandidate = fixCandidateOf(attempt);
-    const testbed = variants.testbedWith(fixCandidate, world);
+    const fixCandidate = needsRepairs ? variants.asTested(fixCandidateOf(attempt)) : fixCandidateOf(attempt);
+    const testbed = variants.testbedWith(fixCandidate);
     if ('reason' in testbed) {
       if (attempt.candidates.at(-1)!.kind === 'oneMoreNode') whyNoNode ??= testbed.reason;
       continue;
@@ -214,6 +215,7 @@ export const findRemedy = (
     if (miss === null) return { found: fixCandidate, tried, advice: '', ...outageIn(testbed, worst) };
     tried.push(fixCandidate);
     if (miss.reasons.length > 0) last = miss;
+    needsRepairs ||= attempt.candidates.every(({ kind }) => kind === 'repair') && isWorthMore(attempt, miss);
     // Hosts added for the load need not help with anything else.
     const isForLoad = hosts > 0 || attempt.candidates.at(-1)!.isForLoad;
     if (isForLoad || isWorthMore(attempt, miss)) extend(attempt.candidates, miss);
@@ -222,9 +224,8 @@ export const findRemedy = (
     found: null,
     tried,
     advice: sentences(
-      isHindered && NOT_REPEATABLE,
       riskAdviceFor(last.goal.one, last.reasons, copiesOf(world, last.reasons)),
-      !isHindered && whyNoNode !== undefined && `Another node could not be tested. ${whyNoNode}`,
+      whyNoNode !== undefined && `Another node could not be tested. ${whyNoNode}`,
     ),
   };
 };

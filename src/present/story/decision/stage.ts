@@ -2,6 +2,7 @@
  * Turns a design of Cost into a datacenter file, and one of its failures into the actions of a beat. It rehearses that
  * beat, so that a picture never contradicts the figures of Cost that stand above it.
  */
+import { planSetupOf } from '../../../plan/risks/worker/setup.ts';
 import { jobOf } from '../../../plan/cost/worker/open.ts';
 import { patch } from '../../../plan/cost/worker/patching.ts';
 import { foundFaults } from '../../../plan/risks/worker/imported.ts';
@@ -13,14 +14,12 @@ import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
 import type { RisksJob } from '../../../plan/risks/model/analysis.ts';
 import type { Scenario, TimedAction } from '../../../simulation/domain/scenario.ts';
 import { MINUTE, SECOND, type SimMs } from '../../../simulation/domain/units.ts';
-import { listedAmounts } from '../../../simulation/engine/business/figures/figures.ts';
 import { named } from '../../../simulation/engine/checks/names.ts';
 import { createEngine, fork, type Engine } from '../../../simulation/engine/engine.ts';
 import { copy } from '../../../simulation/engine/kernel/copy.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { runTimedAction } from '../../../simulation/engine/wiring/by-name.ts';
 import { clamp } from '../../../lib/format/numbers.ts';
-import { namedAction } from '../../../simulation/replay/play/named-action.ts';
 import { formatFileDuration } from '../../../simulation/scenario/schema/duration.ts';
 import { actionIn, toFile } from '../../../simulation/scenario/to-file.ts';
 import { basisIn } from '../amounts.ts';
@@ -33,21 +32,11 @@ export type StagedDesign = {
   name: string;
   datacenter: object;
   priceYear: number;
-  /** Repeats, out of sight, what has been done to the datacenter since its file. */
+  /** Gives the datacenter, out of sight, the faults that its import found. */
   opening: Playback;
   /** Null if the failure cannot be played, or ends otherwise than Cost says, as with what only an inventory shows. */
   failure: Playback | null;
 };
-
-/** Actions that leave nothing behind in a repaired datacenter, or whose result the file of the story has already. */
-const NOT_REPEATED = new Set([
-  'injectFault',
-  'healFault',
-  'healEverything',
-  'configureMoney',
-  'setTargets',
-  'setRunbook',
-]);
 
 /** How long a beat continues after its last change: a glance, or until services have recovered or a host has shut down. */
 const [GLANCE_MS, FINISHING_MS] = [5 * SECOND, 6 * MINUTE];
@@ -59,22 +48,6 @@ const unavailableIn = ({ vms }: World): number => Object.values(vms).filter((vm)
 /** The schema of stories takes the actions of datacenter files, for which `actionIn` has no narrower type. */
 const written = (actions: readonly TimedAction[], from: SimMs) =>
   actions.map((action) => actionIn({ ...action, at: action.at - from })) as Beat['orders'];
-
-/** Returns the faults that an import found and the user's actions, as far as the story's `file` accepts them. */
-const historyIn = (file: Scenario, { scenario, actions }: ReturnType<typeof openForAnalysis>['history']) => {
-  const engine = createEngine(file);
-  const accepted: TimedAction[] = [];
-  // A beat has no action at its very start.
-  engine.runUntil(1);
-  for (const fault of foundFaults(scenario))
-    if (runTimedAction(engine, fault).ok) accepted.push({ ...fault, at: 1 });
-  for (const action of actions.filter(({ name }) => !NOT_REPEATED.has(name))) {
-    engine.runUntil(Math.max(action.at, engine.world.now));
-    const timed = namedAction(engine.world, { ...action, at: engine.world.now });
-    if (runTimedAction(engine, timed).ok) accepted.push(timed);
-  }
-  return accepted;
-};
 
 /** Returns whether all actions were accepted. */
 const playOn = (engine: Engine, actions: readonly TimedAction[]): boolean =>
@@ -123,22 +96,17 @@ const failureIn = (engine: Engine, origins: Scenario, outcome: FailureOutcome): 
 
 /** `job` has the open datacenter, from which `source` derives the design. */
 export const stageDesign = (job: RisksJob, source: DesignSource, outcome: FailureOutcome): StagedDesign => {
-  const { history, world } = openForAnalysis(jobOf(job, source).saved);
-  const amounts = listedAmounts(world).filter(({ name }) =>
-    history.scenario.vms.some((vm) => vm.name === name),
-  );
+  const setup = planSetupOf(openForAnalysis(jobOf(job, source).saved));
   const scenario: Scenario = {
-    ...history.scenario,
+    ...setup,
     // Figures of its own keep a presenter from entering others, which the written amounts would not follow.
-    money: {
-      ...world.money,
-      perHour: Object.fromEntries(amounts.map(({ name, perHour }) => [name, perHour])),
-    },
+    money: { perHour: {}, ...setup.money },
     orders: [],
     randomFaults: [],
     expect: [],
   };
-  const past = historyIn(scenario, history);
+  // A beat has no action at its very start.
+  const past = foundFaults(setup).map((fault) => ({ ...fault, at: 1 }));
   const engine = createEngine(scenario);
   playOn(engine, past);
   const lastAt = engine.world.now;

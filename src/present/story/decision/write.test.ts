@@ -123,7 +123,7 @@ describe('two nodes on one switch', () => {
     const job = { saved: savedOf(scenario, engine.world, [action]) };
     const talk = talkAbout(job, designTableOf(job)!, STANDARD);
     expect(faultsOf(talk)).toEqual([]);
-    expect(talk.file.beats[0].orders).toMatchObject([{ do: 'turnOffVm', vm: scenario.vms[0].name }]);
+    expect(JSON.stringify(talk.file)).toMatch(/"name":"FILE01"((?!"name").)*"state":"off"/);
     expect(talk.file.beats[1]).toMatchObject({
       result: expect.stringMatching(/^Today: a switch failure stops 3.machines for/) as unknown,
       expect: [{ unavailable: 4 }],

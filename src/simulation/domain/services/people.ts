@@ -4,7 +4,7 @@ import { staffOf } from '../business-figures/exposure.ts';
 import type { Money } from '../business-figures/money.ts';
 import { workWeekOf } from '../business-figures/work-week.ts';
 import type { Service } from './service.ts';
-import type { PeopleWaiting } from './work.ts';
+import { waitingOf, type PeopleWaiting } from './work.ts';
 
 type Used = Pick<Service, 'users' | 'curve' | 'workLostPercent' | 'salesLostPercent'>;
 
@@ -27,9 +27,6 @@ export const sessionsOf = (service: Used, workforce: Workforce): number => {
   // A curve can be higher on a weekend than at the peak of a working day.
   return Math.min(max, activeOf(Math.min(service.users, max), service.curve, workforce));
 };
-
-/** Returns the users who wait, if a service has lost this share of its use. */
-export const waitingOf = (sessions: number, stopped: number): number => Math.ceil(sessions * stopped - 1e-9);
 
 /**
  * Counts each waiting person once. We assume that using one service says nothing about using another, as for the share

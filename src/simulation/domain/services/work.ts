@@ -47,6 +47,9 @@ export type UsedService = {
 /** An unbroken period in which some work or sales stop. While it lasts, `to` is null and `expectedTo` is the forecast. */
 export type UserWait = { from: SimMs; to: SimMs | null; expectedTo: SimMs | null };
 
+/** Returns the users who wait, if a service has lost this share of its use. */
+export const waitingOf = (sessions: number, stopped: number): number => Math.ceil(sessions * stopped - 1e-9);
+
 /** Each person counts once, however many services they wait for. */
 export type PeopleWaiting = { staff: number; customers: number };
 

@@ -12,16 +12,16 @@ import { riskRowsOf } from '../../../plan/risks/model/page/rows.ts';
 import type { RiskTileData } from '../../../plan/risks/model/page/tiles.ts';
 import { fixCandidatesIn } from '../../../plan/risks/model/prices.ts';
 import { caseDowntimeText, cellLabel, verdictLabel } from '../../../plan/risks/model/text.ts';
-import { createEngine, type Engine } from '../../../simulation/engine/engine.ts';
+import type { Engine } from '../../../simulation/engine/engine.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import type { Dice } from '../../../simulation/engine/testing/dice.ts';
 import type { History } from '../../../simulation/engine/testing/random-history.ts';
 import { membersOf } from '../../../plan/components/risk-tiles/members.ts';
 import { consoleOf } from '../../../console/view-models/testing/datacenter.ts';
 import { DesignComparison } from '../../../plan/cost/worker/table.ts';
-import { applied } from '../../../plan/risks/worker/applied/answer.ts';
+import { appliedWorld } from '../../../plan/risks/worker/applied/answer.ts';
 import { savedOf } from '../../../plan/risks/worker/job.ts';
-import { openForCases } from '../../../plan/risks/worker/open.ts';
+import { openForAnalysis, openForCases } from '../../../plan/risks/worker/open.ts';
 import { pricesOf } from '../../../plan/cost/worker/fix-prices/answer.ts';
 import { analyze } from '../../../plan/risks/worker/testing/analyze.ts';
 import { watchFailure } from '../../../plan/risks/worker/watch/tasks.ts';
@@ -117,23 +117,13 @@ export const untrueTiles = (history: History): string[] => {
 };
 
 export const untruePrice = (history: History, dice: Dice): string[] => {
-  const { scenario, engine, journal } = history;
   const job = jobOf(history, dice.below(2) === 0);
   const candidates = fixCandidatesIn(analyze(job));
   if (candidates.length === 0) return skipped('no fix has a price');
   const candidate = dice.pick(candidates);
-  const made = applied(
-    { scenario, actions: journal, at: engine.world.now, shown: job.saved.shown },
-    candidate,
-  );
+  const made = appliedWorld(openForAnalysis(job.saved), candidate);
   if ('reason' in made) return [`price: a tested fix cannot be applied. ${made.reason}`];
-  const opened = createEngine(made.scenario);
-  for (const { at, name, args } of made.actions) {
-    opened.runUntil(at);
-    opened.order(name, args);
-  }
-  opened.runUntil(made.at);
-  const [before, after] = [job, { saved: savedOf(made.scenario, opened.world, made.actions) }].map(
+  const [before, after] = [job, { saved: savedOf(made.scenario, made.world, []) }].map(
     (it) => DesignComparison.of(it)?.table,
   );
   if (before?.os !== after?.os) return skipped('another version can have another price list');

@@ -2,6 +2,7 @@
  * Builds the designs that `/cost/plan` and the stories compare, each under a fixed key. Those with hosts come from
  * `recipesFor`.
  */
+import { setupOf } from '../../../../simulation/replay/setup/setup-of.ts';
 import type { HostId } from '../../../../simulation/domain/ids.ts';
 import { listPriceOf } from '../../../../simulation/domain/business-figures/design-price.ts';
 import type {
@@ -20,7 +21,7 @@ import { atRest, availableVmsIn } from '../../../years/worker/at-rest.ts';
 import { type FailableParts, failablePartsIn } from '../../../years/worker/failures.ts';
 import { type Baseline, baselineOf } from '../baseline.ts';
 import { hostSizesOf } from '../bill/bill-input.ts';
-import { designServersOf } from '../machines.ts';
+import { serversNear } from '../company.ts';
 import { builderFor, recipesFor } from '../new-designs.ts';
 import { type ImpactBasis, MAX_HOSTS, type FailurePlay, playsOf, serverPlays } from './impacts.ts';
 
@@ -63,12 +64,9 @@ const nameOf = ({ names: [name, phrase, several] }: Row, { pools }: Design): Des
   return length === 1 ? { name, phrase, isPlural: false } : counted(`${formatCount(length)} ${several}`);
 };
 
-/**
- * Returns a stub datacenter file, because the averages receive only a state. The planner reads everything else from
- * that state.
- */
-const fileOf = ({ datacenter, seed, timing, customers }: World): Scenario => {
-  const parts = { networks: [], hosts: [], arrays: [], clusters: [], vms: [] };
+/** The averages receive only a state. Against this file, everything in it counts as set up since the start. */
+const blankFileOf = ({ datacenter, seed, timing, customers }: World): Scenario => {
+  const parts = { networks: [], hosts: [], arrays: [], clusters: [], vms: [], servers: [] };
   return {
     ...datacenter,
     ...parts,
@@ -83,7 +81,7 @@ const fileOf = ({ datacenter, seed, timing, customers }: World): Scenario => {
 };
 
 export const baselineIn = (world: World, hosts?: ReadonlySet<HostId>): Baseline => {
-  const [whole, open] = [baselineOf(world, fileOf(world), undefined), openDesign(world, hosts)];
+  const [whole, open] = [baselineOf(world, blankFileOf(world), undefined), openDesign(world, hosts)];
   return { ...whole, open, listPrice: listPriceOf(open, whole.pricing) };
 };
 
@@ -112,7 +110,9 @@ const singleServers = (world: World, open: Design, measure: ImpactBasis): KeyedD
   const arrays = open.arrays.flatMap((it) =>
     shared.has(it.id) ? { ...it, drivesMB: undefined, holds: 'guestClusters' as const } : [],
   );
-  const outside = designServersOf(world).filter(({ vm }) => vm === null).length;
+  const outside = serversNear(Object.values(world.servers), Object.values(world.hosts)[0].site).filter(
+    ({ vm }) => vm === null,
+  ).length;
   const design = { ...open, pools: [], arrays, sites: 1, outside };
   const name = counted(formatQuantity(length, 'single server'), length > 1);
   return { key: 'servers', ...name, design, plays: serverPlays(world, design, measure) };
@@ -165,7 +165,10 @@ const idleSitesOf = ({ sites, hosts, vms }: World): string[] =>
  */
 export const keyedOtherDesigns = (base: World, { open }: Baseline, measure: ImpactBasis): KeyedDesign[] => {
   const own = withOnly(base, open);
-  const [build, recipes] = [builderFor(own, fileOf(own), undefined), recipesFor(own)];
+  const setup = setupOf(base, blankFileOf(base), { asPlaced: true });
+  const site = setup.hosts.find(({ name }) => name === Object.values(own.hosts)[0].name)!.site;
+  const hosts = setup.hosts.toSorted((a, b) => Number(b.site === site) - Number(a.site === site));
+  const [build, recipes] = [builderFor(own, { ...setup, hosts }, undefined), recipesFor(own)];
   const ids = new Map(Object.values(own.vms).map(({ name, id }) => [name, id]));
   const all = [singleServers(own, open, measure)];
   for (const row of ROWS) {

@@ -4,6 +4,7 @@ import type { Prices, PriceRequest } from '../../../risks/model/prices.ts';
 import { appliedWorld } from '../../../risks/worker/applied/answer.ts';
 import { importedIn } from '../../../risks/worker/imported.ts';
 import { openForAnalysis } from '../../../risks/worker/open.ts';
+import { planSetupOf } from '../../../risks/worker/setup.ts';
 import { Variants } from '../../../risks/worker/variants.ts';
 import { baselineOf } from '../baseline.ts';
 import { billsOf } from '../bill/bills.ts';
@@ -11,9 +12,11 @@ import { type BuiltDesign, designOnPlatforms } from '../candidates.ts';
 import { repaired } from '../open.ts';
 
 export const pricesOf = ({ job, trials, alreadyOwned }: PriceRequest): Prices => {
-  const { history, world: savedWorld } = openForAnalysis(job.saved);
+  const opened = openForAnalysis(job.saved);
+  const { history, world: savedWorld } = opened;
   if (Object.keys(savedWorld.vms).length === 0) return trials.map(() => null);
-  const [origins, variants] = [history.scenario, new Variants(history)];
+  // The setup is read first, because a repair changes the world.
+  const [origins, variants] = [history.scenario, new Variants(opened, planSetupOf(opened))];
   const world = repaired(savedWorld, origins);
   const baseline = baselineOf(world, origins, importedIn(world, origins));
   const basis = alreadyOwned ? 'owned' : 'bought';
@@ -22,9 +25,9 @@ export const pricesOf = ({ job, trials, alreadyOwned }: PriceRequest): Prices =>
   const before = totalOf({ source: { kind: 'open' }, world, origins });
   const { currency, termYears: years } = baseline.pricing.money;
   return trials.map((fixCandidate) => {
-    const result = appliedWorld(history, fixCandidate, variants);
+    const result = appliedWorld(opened, fixCandidate, variants);
     if ('reason' in result) return null;
-    const { scenario } = result.made;
+    const { scenario } = result;
     const after = totalOf({
       source: { kind: 'fixed', trial: fixCandidate },
       world: repaired(result.world, scenario),

@@ -1,4 +1,4 @@
-/** Moves the user's work to a new import of the same files: first the applied changes, then the actions. */
+/** Moves the user's work to a new import of the same files: first the company and the applied changes, then the actions. */
 import { hardwareOf, withRetired } from '../../../../simulation/domain/targets/owned.ts';
 import type { NotApplicable } from '../../../../simulation/domain/replay/comparison.ts';
 import {
@@ -8,14 +8,12 @@ import {
 } from '../../../../simulation/domain/replay/applied-change.ts';
 import { triedText } from '../../model/applied.ts';
 import type { Scenario } from '../../../../simulation/domain/scenario.ts';
-import type { World } from '../../../../simulation/engine/kernel/world.ts';
+import { businessFor } from '../../../../simulation/domain/setup/business-for.ts';
+import { storedTargets } from '../../../../simulation/domain/targets/stored-targets.ts';
 import type { History } from '../../../../simulation/what-if/history.ts';
 import { revised } from '../fixes.ts';
-import { Variants } from '../variants.ts';
-import { replayed, type AppliedDatacenter } from './answer.ts';
-
-/** `leftOut`: a sentence for each change or action that does not fit the new import. */
-export type Reimported = AppliedDatacenter & { leftOut: string[] };
+import { withRepairs } from '../setup.ts';
+import { replayerOf, type ChangedDatacenter } from './replay.ts';
 
 /** An earlier answer gives way to one from the review, and to files that now show the fact. */
 const isSuperseded = (fix: Fix, { assumptions = [] }: Scenario): boolean =>
@@ -25,16 +23,30 @@ const isSuperseded = (fix: Fix, { assumptions = [] }: Scenario): boolean =>
       !answered && topic === fix.assumption.topic && cluster === fix.assumption.cluster,
   );
 
-export const withChanges = (imported: Scenario, { applied = [], ownedHardware }: Scenario) => {
-  const leftOut: string[] = [];
-  let scenario = imported;
-  for (const earlier of applied) {
+/** Setup and an applied fix move services, figures and targets from the actions into the file. */
+const withCompanyOf = (before: Scenario, imported: Scenario): Scenario => {
+  const { services, money } = businessFor(imported, before);
+  return {
+    ...imported,
+    ...storedTargets(before),
+    ...(services && { services }),
+    ...(money && { money: { ...money, sizedFor: undefined, ...imported.money } }),
+  };
+};
+
+const EDITS_LEFT_OUT = 'Your own changes to hosts, storage and machines, which now follow the files.';
+
+export const withChanges = (imported: Scenario, before: Scenario) => {
+  const { applied = [], ownedHardware } = before;
+  const leftOut = applied.some(({ edited }) => edited) ? [EDITS_LEFT_OUT] : [];
+  let scenario = withCompanyOf(before, imported);
+  for (const earlier of applied.filter(({ edited }) => !edited)) {
     const change: AppliedChange = {
       ...earlier,
       ...(earlier.fixes && { fixes: earlier.fixes.filter((it) => !isSuperseded(it, imported)) }),
     };
     if (!isTried(change) && !change.fixes?.length) continue;
-    const next = revised(scenario, change);
+    const next = revised(change.repairs ? withRepairs(scenario) : scenario, change);
     if ('reason' in next) {
       leftOut.push(`${triedText(change)} ${next.reason}`);
       continue;
@@ -49,20 +61,7 @@ export const withChanges = (imported: Scenario, { applied = [], ownedHardware }:
   return { scenario, leftOut };
 };
 
-/** Replays the actions of `history` in another file. Pass `variants` that have already run the same history. */
-export const withActions = (
-  history: History,
-  { scenario, leftOut }: Pick<Reimported, 'scenario' | 'leftOut'>,
-  variants = new Variants(history),
-): { made: Reimported; world: World } | NotApplicable => {
-  const plan = variants.planOf(scenario);
-  if ('reason' in plan) return plan;
-  const { world, actions, refused } = replayed(plan, history.at);
-  const all = [...leftOut, ...refused.map(({ action, reason }) => `${action}: ${reason}`)];
-  return { made: { scenario, actions, at: world.now, leftOut: all }, world };
-};
-
-export const reimported = (history: History, imported: Scenario): Reimported | NotApplicable => {
-  const result = withActions(history, withChanges(imported, history.scenario));
+export const reimported = (history: History, imported: Scenario): ChangedDatacenter | NotApplicable => {
+  const result = replayerOf(history)(withChanges(imported, history.scenario));
   return 'reason' in result ? result : result.made;
 };

@@ -1,4 +1,5 @@
 /** Builds small inventory exports for tests, and analyzes them. */
+import { openForAnalysis } from '../open.ts';
 import type { Scenario } from '../../../../simulation/domain/scenario.ts';
 import type { Analysis } from '../../model/analysis.ts';
 import type { FixCandidate } from '../../../../simulation/domain/replay/applied-change.ts';
@@ -14,7 +15,7 @@ import type { Cell } from '../../../../lib/tables/sheet.ts';
 import { read } from '../../../import/inventory/forms/testing/read.ts';
 import type { ImportChoices } from '../../../import/inventory/review.ts';
 import { parseNewScenario } from '../../../../simulation/scenario/parse.ts';
-import { applied } from '../applied/answer.ts';
+import { appliedWorld } from '../applied/answer.ts';
 import { savedAtStart } from '../job.ts';
 import { singlesOf } from './analyze.ts';
 
@@ -274,8 +275,7 @@ export const withApplied = (
   scenario: Scenario,
   fixCandidate: FixCandidate,
 ): { scenario: Scenario; analysis: Analysis } => {
-  const { at, shown } = savedAtStart(scenario);
-  const made = applied({ scenario, actions: [], at, shown }, fixCandidate);
+  const made = appliedWorld(openForAnalysis(savedAtStart(scenario)), fixCandidate);
   if ('reason' in made) throw new Error(made.reason);
   return { scenario: made.scenario, analysis: singlesOf(made.scenario) };
 };

@@ -92,7 +92,7 @@ export function* watchFailure({ job, cell }: WatchQuestions['watch']['args']) {
 function* compareRemedy({ job, failure, cell, trial }: WatchQuestions['remedy']['args']) {
   const { testbed, variants } = openForCases(job.saved);
   const left = replayOf(testbed, cell);
-  const changed = variants.testbedWith(trial, testbed.world);
+  const changed = variants.testbedWith(trial);
   if ('reason' in changed) throw new Error(changed.reason);
   const remedied = changed.play(failure);
   const right = replayOf(changed, remedied);

@@ -88,6 +88,10 @@ export const LAYERS: Record<string, Layer> = {
     imports: ['view-models', 'store', 'ui', 'domain'],
     packages: ['react'],
   },
+  'setup-draft': {
+    paths: ['console/features/setup/draft', 'console/features/setup/tables'],
+    imports: ['tables', 'parsing', 'scenario', 'domain'],
+  },
   views: {
     paths: [
       'console/features',
@@ -97,7 +101,7 @@ export const LAYERS: Record<string, Layer> = {
       'powershell/views',
       'powershell/view-script',
     ],
-    imports: [...SHOWING, 'api', 'parsing', 'tables', 'assessment', 'inventory', 'shell'],
+    imports: [...SHOWING, 'api', 'parsing', 'tables', 'setup-draft', 'assessment', 'inventory', 'shell'],
     packages: VIEWS,
   },
 
@@ -157,6 +161,7 @@ export const LAYERS: Record<string, Layer> = {
       ...SHOWING,
 
       'views',
+      'setup-draft',
       'pool',
       'protocol',
       'scenario',

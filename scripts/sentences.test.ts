@@ -31,7 +31,7 @@ const EXCEPTIONS: Record<string, [why: string, ...searches: string[]]> = {
   'simulation/domain/refusals/refusal-info.ts': ['a placeholder of a template', "'is {state}'"],
   'simulation/domain/storage/array-capacity.ts': [
     'the model of an array is the only mark of how many work as one',
-    String.raw`/^([1-9]\d{0,2}) x (?=PowerVault|EMC|All-flash)/`,
+    String.raw`/^([1-9]\d{0,2}) x (?=PowerVault|EMC|All-flash|Hybrid)/`,
   ],
   'simulation/engine/manage/refusal-clause.ts': ['a template, before it is filled', "'. '"],
   'simulation/engine/manage/validation/draft.ts': [
@@ -71,6 +71,12 @@ const EXCEPTIONS: Record<string, [why: string, ...searches: string[]]> = {
     '/^(Disk |Volume |Configuration |Name: |LUN[ -]|Replication Broker |Cluster Group of |Available Storage of )(.+)()$/',
     String.raw`/^()(.+)( Witness(?:-\d{1,2})?|_disk_\d+| - Test)$/`,
   ],
+  'simulation/scenario/references.ts': [
+    'a file names groups and resources after their objects',
+    '/^(Configuration )?(.+)$/',
+    '/^(Disk |Volume )(.+)$/',
+    '/^(Cluster Group of |Available Storage of )(.+)$/',
+  ],
   'learn/lesson/result.ts': [
     'placeholders of a lesson file',
     String.raw`/\{(host|job) of ([^}]+)\}/g`,
@@ -100,7 +106,7 @@ const EXCEPTIONS: Record<string, [why: string, ...searches: string[]]> = {
 
 /** These read what users type and what other programs write. */
 const READERS =
-  /^(plan\/import\/(tables|inventory\/(forms|convert\/guests))|plan\/assessment\/model|simulation\/domain\/hosts\/processors|powershell\/(language|programs\/(diskpart|host-programs)))/;
+  /^(lib\/tables|console\/features\/setup\/(draft|tables)|plan\/import\/inventory\/(forms|convert\/guests)|plan\/assessment\/model|simulation\/domain\/hosts\/processors|powershell\/(language|programs\/(diskpart|host-programs)))/;
 
 it('given the sources, then only the listed places search a text for words', () => {
   const files = globSync('**/*.{ts,tsx}', { cwd: 'src' })

@@ -1,5 +1,6 @@
 /** The way to each picture of the manual, in the order of its index. Most show the example of their page. */
 import { expect } from '@playwright/test';
+import { WHOLESALER_MACHINES } from '../../src/console/features/setup/testing/entering.ts';
 import { HOUR, MINUTE, SECOND } from '../../src/simulation/domain/units.ts';
 import { classFiles } from '../class.ts';
 import { compareIn } from '../compare.ts';
@@ -9,6 +10,7 @@ import { showDashboard, SITUATIONS } from '../dashboard.ts';
 import { clusterOf2016, powerLoss, replicated, sample, withOrders } from '../datacenters.ts';
 import { openCard, openDrill, takeTicket } from '../drills.ts';
 import { send, VINFO } from '../inventories.ts';
+import { newDatacenter, pasteText, setupCell, toSetup, typeKeys } from '../new-datacenter.ts';
 import { analyzed, choosePreset, openFold } from '../plan.ts';
 import { openReport, readyReport } from '../report.ts';
 import { Stage } from '../stage.ts';
@@ -278,6 +280,20 @@ picture('decision', {}, async ({ lab, page, view }) => {
 });
 
 // Weigh a design and its cost
+
+picture('setup', {}, async ({ page, lab }) => {
+  const setup = await toSetup(
+    await newDatacenter(lab, { design: 'Hyper-V Replica', hosts: 3, version: '2022' }),
+  );
+  await setup.getByRole('button', { name: /^Next/ }).click();
+  await typeKeys(page, 'Server room\nWarehouse\n\tHV1\nHV2\nHV3\nOLD\t\t\t128\t\t960\t');
+  await setup.getByRole('button', { name: /^Next/ }).click();
+  await pasteText(page, WHOLESALER_MACHINES);
+  await setupCell(setup, 'Machines', 'PRINT', 2).click();
+  await typeKeys(page, '32768\t');
+  await setup.locator('.draft-preview[aria-busy=false]').waitFor();
+  return setup;
+});
 
 picture('assessment', {}, async ({ page, view }) => {
   await page.goto('./#/assessment');

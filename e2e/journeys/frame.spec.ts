@@ -67,16 +67,7 @@ test('given a first visit, then the frame is quiet, and its controls come when t
 
   await test.step('three menus, eight views, and no history', async () => {
     const entries: Record<string, string[]> = {
-      File: [
-        'New…',
-        'Open…',
-        'Import…',
-        'Change this datacenter…',
-        'Save…',
-        'Share…',
-        'Report…',
-        'Start over…',
-      ],
+      File: ['New…', 'Open…', 'Import…', 'Setup…', 'Save…', 'Share…', 'Report…', 'Start over…'],
       View: ['Details', 'Actions', 'PowerShell', 'Layers', 'Full screen', 'Theme'],
       Help: ['Manual', 'Glossary…', 'Keyboard', 'Download as one file…', 'About Failover Lab'],
     };

@@ -1,6 +1,5 @@
 /** A person who has never seen a datacenter file builds a datacenter, opens it and takes a host away from it. */
 import { expect, test } from '@playwright/test';
-import { axeFindings } from '../axe.ts';
 import { Lab } from '../console.ts';
 import { newDatacenter } from '../new-datacenter.ts';
 
@@ -11,13 +10,9 @@ test('given a new user, when three hosts for 40 machines are opened and a host i
   const dialog = await newDatacenter(lab, { hosts: 3, machines: 40 });
   await expect(dialog.getByText('The cluster can lose 1 node.')).toBeVisible();
   await expect(dialog.getByRole('img', { name: 'Map of the datacenter' })).toContainText('HVNODE03');
-  await dialog.getByRole('button', { name: 'More settings' }).click();
-  await page.keyboard.type('Branch office');
-  await expect(dialog.getByRole('spinbutton', { name: 'SQL Server' })).toHaveValue('6');
-
-  await dialog.getByRole('button', { name: 'Open Branch office' }).click();
+  await dialog.getByRole('button', { name: 'Open My datacenter' }).click();
   await dialog.waitFor({ state: 'hidden' });
-  await expect(page.getByRole('heading', { level: 1, name: 'Branch office' })).toBeVisible();
+  await expect(page.getByRole('heading', { level: 1, name: 'My datacenter' })).toBeVisible();
   await expect(lab.available).toContainText(/40\s*of\s40/);
 
   await lab.pause();
@@ -42,16 +37,16 @@ test('given a small screen and the keyboard alone, when a datacenter is made, th
     await page.keyboard.press('Enter');
     const dialog = page.getByRole('dialog', { name: 'New datacenter' });
     await expect(dialog.getByRole('radio', { name: 'Shared array' })).toBeFocused();
-    await dialog.getByRole('button', { name: 'More settings' }).press('Enter');
-    await expect(dialog.getByRole('textbox', { name: 'Name' })).toBeFocused();
+    await dialog.getByRole('button', { name: /^Next/ }).press('Enter');
+    await expect(page.getByRole('textbox', { name: 'Name' })).toBeFocused();
     await page.keyboard.type('Keys');
-    await dialog.getByRole('button', { name: 'Open Keys' }).press('Enter');
+    await page.getByRole('button', { name: 'Save setup' }).press('Enter');
     await expect(page.getByRole('heading', { level: 1, name: 'Keys' })).toBeVisible();
   });
 
   await test.step('it can be changed', async () => {
-    await lab.choose('File', /^Change this datacenter/);
-    await expect(page.getByRole('textbox', { name: 'Name' })).toHaveValue('Keys (2)');
+    await lab.choose('File', /^Setup/);
+    await expect(page.getByRole('textbox', { name: 'Name' })).toHaveValue('Keys');
     await page.keyboard.press('Escape');
     await page.getByRole('dialog').waitFor({ state: 'hidden' });
   });
@@ -62,18 +57,5 @@ test('given a small screen and the keyboard alone, when a datacenter is made, th
     await expect(lab.kept).toHaveText([/^Keys/]);
     await page.keyboard.press('Escape');
     await page.getByRole('dialog').waitFor({ state: 'hidden' });
-  });
-
-  await test.step('every field is seen and axe finds nothing', async () => {
-    const dialog = await newDatacenter(lab, { more: true });
-    await dialog.getByRole('combobox', { name: 'Memory per host' }).selectOption('128');
-    await dialog.getByRole('spinbutton', { name: 'Exchange' }).fill('20');
-    await expect(dialog.getByText(/^No host has room for/)).toBeVisible();
-    for (const field of await dialog.getByRole('spinbutton').all()) await expect(field).toBeInViewport();
-    await expect(dialog.getByRole('combobox', { name: 'Model' })).toBeInViewport({ ratio: 1 });
-    expect(await axeFindings(page, { within: '.ui-dialog' })).toEqual([]);
-    await dialog.getByRole('tab', { name: 'File' }).click();
-    await dialog.getByRole('textbox', { name: 'Datacenter file' }).fill('{\n "name": 1 2\n}');
-    await expect(dialog.getByRole('button', { name: 'Line 2' })).toBeVisible();
   });
 });

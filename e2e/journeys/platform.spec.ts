@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { findChromium } from '../../scripts/toolchain.mjs';
 import { Lab } from '../console.ts';
-import { newDatacenter } from '../new-datacenter.ts';
+import { newDatacenter, toSetup } from '../new-datacenter.ts';
 import { menuOpened } from '../keys.ts';
 
 test.describe('where site data is blocked', () => {
@@ -81,9 +81,9 @@ test.describe('where site data is blocked', () => {
 
       await lab.pause();
       await lab.killNode('NODE1');
-      const made = await newDatacenter(lab, { more: true });
+      const made = await toSetup(await newDatacenter(lab));
       await made.getByRole('textbox', { name: 'Name', exact: true }).fill('Branch');
-      await expectQuestion(lab, made, 'Open Branch');
+      await expectQuestion(lab, made, 'Save setup');
       await expect(page.getByRole('heading', { level: 1, name: 'Branch' })).toBeVisible();
       expect(errors).toEqual([]);
     },

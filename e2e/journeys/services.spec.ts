@@ -8,7 +8,6 @@ test('given the reference datacenter, when its database fails over, then the ser
   const lab = await Lab.open(page);
   const onOverview = page.getByRole('list', { name: 'Who works and who waits' });
   const graph = page.getByRole('figure', { name: 'Dependencies' });
-  const dialog = page.getByRole('dialog');
 
   await test.step('Overview names them, and leads to their cause', async () => {
     await lab.pause();
@@ -26,20 +25,6 @@ test('given the reference datacenter, when its database fails over, then the ser
     await expect(graph.getByRole('button', { name: 'Order database: Unavailable' })).toBeFocused();
     await lab.openTab('Overview');
     await expect(lab.details).toContainText('counted under Intranet and Order processing');
-  });
-
-  await test.step('a circle is refused at its field, and a change survives a reload', async () => {
-    await page.getByRole('button', { name: 'Change service…' }).first().click();
-    await dialog.getByLabel('Depends on').selectOption('Intranet');
-    await dialog.getByRole('button', { name: 'Change Order database' }).click();
-    await expect(dialog.getByLabel('Depends on')).toBeFocused();
-    await expect(dialog.getByRole('alert')).toContainText('Order database → Intranet → Order database');
-    await dialog.getByRole('button', { name: 'Remove Intranet' }).click();
-    await dialog.getByLabel('Name').fill('ERP');
-    await dialog.getByLabel('Name').press('Enter');
-    await expect(lab.row('Services', 'ERP')).toContainText('Unavailable');
-    await page.reload();
-    await expect(lab.row('Services', 'ERP')).toContainText('Unavailable');
   });
 
   await test.step('afterward, Why? and the list of outages show what users noticed', async () => {

@@ -17,14 +17,13 @@ test('given two new servers with a pool, when the second is stopped while the fi
     await lab.ordered(() => page.getByRole('dialog').getByRole('button', { name: action }).click());
   };
 
-  await test.step('the form shows what is usable', async () => {
+  await test.step('the first page names the drives', async () => {
     const dialog = await newDatacenter(lab, {
       hosts: 2,
       machines: 6,
       design: 'Storage Spaces Direct',
-      more: true,
     });
-    await expect(dialog.getByText(/^10\.5\sTB usable/)).toBeVisible();
+    await expect(dialog.getByText(/drives each, cloud witness$/)).toBeVisible();
     await dialog.getByRole('button', { name: 'Open My datacenter' }).click();
     await dialog.waitFor({ state: 'hidden' });
     await expect(lab.available).toContainText(/6\s*of\s6/);

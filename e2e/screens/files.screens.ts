@@ -1,5 +1,4 @@
 import { sample } from '../datacenters.ts';
-import { newDatacenter } from '../new-datacenter.ts';
 import { tour } from './tour.ts';
 
 tour('files: dialogs', async ({ page, lab, look }) => {
@@ -32,36 +31,4 @@ tour('files: dialogs', async ({ page, lab, look }) => {
   await lab.killNode('HVNODE02');
   await lab.openDatacenter('Two nodes on a shared SAS array');
   await visit(/^Open…/, /^Rename/, 'kept');
-});
-
-tour('files: new datacenter', async ({ page, lab, look }) => {
-  await lab.pause();
-  await lab.show('Jobs');
-  await newDatacenter(lab, { more: true });
-  await page.getByText(/^If HVNODE02 fails/).waitFor();
-  await look('new-form');
-  await page.getByRole('tab', { name: 'Virtual machines' }).click();
-  await look('new-machines');
-  await page.getByRole('tab', { name: 'Memory' }).click();
-  await look('new-memory');
-  await page.getByRole('tab', { name: 'Form' }).click();
-  await page.getByRole('combobox', { name: 'Number' }).selectOption('12');
-  await page.getByRole('spinbutton', { name: 'SQL Server' }).fill('99');
-  await page.getByText(/^The cluster can lose/).waitFor();
-  await look('new-large');
-  await page.getByRole('tab', { name: 'File' }).click();
-  const file = page.getByRole('textbox', { name: 'Datacenter file' });
-  await file.press('Control+Home');
-  await file.press('End');
-  await page.keyboard.insertText(' "ram": 1,');
-  await page.getByRole('button', { name: /^Line/ }).first().click();
-  await look('new-file-errors');
-  await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: 'Discard' }).click();
-  await lab.choose('File', /^Change this datacenter/);
-  await page.getByText('No errors').waitFor();
-  await page.getByText(/^If HVNODE02 fails/).waitFor();
-  await look('change-file');
-  await page.getByRole('tab', { name: 'Form' }).click();
-  await look('change-no-form');
 });

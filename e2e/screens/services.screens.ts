@@ -5,8 +5,7 @@ import { openReport } from '../report.ts';
 import { tour } from './tour.ts';
 import { PHONE } from './windows.ts';
 
-tour('services: at rest, in a failover, and their dialog', async ({ page, lab, look }) => {
-  const dialog = page.getByRole('dialog');
+tour('services: at rest and in a failover', async ({ page, lab, look }) => {
   await lab.pause();
   await lab.show('Services');
   await lab.details.getByText('since the start').waitFor();
@@ -23,11 +22,6 @@ tour('services: at rest, in a failover, and their dialog', async ({ page, lab, l
   await lab.show('Services');
   await lab.select('Services', 'Intranet');
   await look('services-failover');
-  await page.getByRole('button', { name: 'Change service…' }).first().click();
-  await dialog.getByLabel('Users', { exact: true }).fill('-4');
-  await dialog.getByRole('button', { name: 'Change Intranet' }).click();
-  await look('services-dialog');
-  await dialog.getByRole('button', { name: 'Cancel' }).click();
   await lab.advance(600_000);
   await lab.openTab('Dependencies');
   await look('services-dependencies');
@@ -47,10 +41,6 @@ test.describe(() => {
     await showView(page, 'Services');
     await page.getByRole('row', { name: /^Intranet/ }).waitFor();
     await look('phone-services');
-    await page.getByRole('row', { name: /^Intranet/ }).tap();
-    await page.getByRole('button', { name: 'Change service…' }).tap();
-    await page.getByLabel('Depends on').waitFor();
-    await look('phone-services-dialog');
   });
 });
 

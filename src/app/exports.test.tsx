@@ -195,7 +195,7 @@ const list =
 const events = async () => <EventsView {...VIEW} {...CALLS} onKill={nothing} />;
 
 const copiedService: ExportSetup = async () => {
-  await show(<ServicesView {...VIEW} {...CALLS} />);
+  await show(<ServicesView onSetup={() => {}} {...VIEW} {...CALLS} />);
   const grid = await screen.findByRole('grid', { name: 'Services' });
   await within(grid).findAllByText(/¤\d/);
   return async () => fireEvent.keyDown(grid, { key: 'c', ctrlKey: true });

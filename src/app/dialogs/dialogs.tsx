@@ -53,8 +53,8 @@ const OpenDialog = lazyComponent(
 const NewDialog = lazyComponent(
   async () => (await import('../../console/datacenters/new-dialog.tsx')).NewDialog,
 );
-const ChangeDialog = lazyComponent(
-  async () => (await import('../../console/datacenters/change-dialog.tsx')).ChangeDialog,
+const Setup = lazyComponent(
+  async () => (await import('../../console/datacenters/setup-dialog.tsx')).SetupOfOpen,
 );
 const Report = lazyComponent(async () => (await import('./report.tsx')).ConsoleReport);
 const ShareDialog = lazyComponent(
@@ -80,7 +80,7 @@ const TITLES: Record<ConsoleDialog['kind'], string> = {
   'start-again': 'Start over',
   open: 'Open',
   new: 'New datacenter',
-  change: 'Change datacenter',
+  setup: 'Setup',
   share: 'Share',
   report: 'Report',
   read: 'Open datacenter',
@@ -211,9 +211,11 @@ function Chosen({
     case 'open':
       return <OpenDialog files={files} onOpen={onOpen} />;
     case 'new':
-      return <NewDialog files={files} onClose={onClose} />;
-    case 'change':
-      return <ChangeDialog files={files} onClose={onClose} />;
+      return <NewDialog files={files} onImport={() => onOpen({ kind: 'import' })} onClose={onClose} />;
+    case 'setup':
+      return (
+        <Setup {...opened} files={files} onImport={() => onOpen({ kind: 'import' })} onClose={onClose} />
+      );
     case 'share':
       return <ShareDialog files={files} onClose={onClose} />;
     case 'report':

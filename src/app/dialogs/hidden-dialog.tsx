@@ -14,7 +14,7 @@ const REASONS: Partial<Record<ConsoleDialog['kind'], string>> = {
   compare: HIDDEN.history,
   share: HIDDEN.history,
   save: HIDDEN.history,
-  change: HIDDEN.history,
+  setup: HIDDEN.history,
   present: 'The stage explains causes, so it is hidden until the drill is finished.',
 };
 

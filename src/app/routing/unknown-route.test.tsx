@@ -19,6 +19,7 @@ const CALLBACKS = {
   onKill: nothing,
   onInject: nothing,
   onCommand: nothing,
+  onSetup: nothing,
   onReport: nothing,
   why: () => null,
 };

@@ -1,6 +1,7 @@
 /** The console's window: title bar, views, navigation, status bar. */
 import { useMemo, useState, type FocusEvent } from 'react';
 import { takesPower } from '../../simulation/domain/faults/power.ts';
+import type { SetupStart } from '../../console/features/setup/editor.ts';
 import type { CommandName } from '../../api/contract/commands.ts';
 import type { CompareRequest } from '../../simulation/domain/replay/comparison.ts';
 import type { HostId } from '../../simulation/domain/ids.ts';
@@ -129,6 +130,7 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: LazyF
     onHeal: heal,
     onResume: (host: HostId) => void resume(host),
     onInject: inject,
+    onSetup: (start: SetupStart) => open({ kind: 'setup', ...start }),
     onCommand: (command: CommandName, on: string | null) => open({ ...EVERYTHING, on, command }),
     onFaults: showFaults,
     onImport: () => open(importDialog ?? null),

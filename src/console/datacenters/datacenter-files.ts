@@ -7,12 +7,9 @@ import { linkStart } from '../sharing/link-reach.ts';
 import { fastForward } from './fast-forward.ts';
 import { MyDatacenters, valueOrThrow } from './my-datacenters.ts';
 import { createOtherVersions } from './other-versions.ts';
-import { nextNumberedName } from './version-name.ts';
 import type { OtherVersions } from '../../simulation/domain/versions/other-versions.ts';
-import type { AppliedChange } from '../../simulation/domain/replay/applied-change.ts';
 import type { Leg } from '../../simulation/domain/replay/leg.ts';
 import type { NoLink, ReportPeriod } from '../../simulation/domain/outages/report.ts';
-import { hasRealNames } from '../../simulation/domain/import/real-names.ts';
 import { currenciesIn, hasEnteredMoney } from '../../simulation/domain/business-figures/entered-money.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
 import { askFiles, askNeutralNames } from '../../simulation/replay/files/client.ts';
@@ -53,8 +50,6 @@ export type DatacenterFiles = {
   withoutNames: (replay?: ReportPeriod) => Promise<NeutralCopy>;
   /** Returns what a neutral text replaces. */
   nameTable: () => Promise<NameTable>;
-  /** Returns the file that the open datacenter started from, renamed to distinguish a changed version from the original. */
-  changedFile: () => Promise<object>;
   /** Returns the open datacenter as it is set up now. Rejects in a drill. */
   setup: () => Promise<Scenario>;
   /** Opens an edited setup in the same entry of My datacenters. Undo brings back the earlier file and its history. */
@@ -83,8 +78,6 @@ export type DatacenterFiles = {
   designs: DesignChanges;
   exercises: Exercises;
 };
-
-const EDITED: AppliedChange = { repairs: false, changes: [], edited: true };
 
 const asPage = async (saved: { title: string; file: Blob }) =>
   (await import('../sharing/write.ts')).asPage({ kind: 'datacenter', ...saved });
@@ -171,24 +164,6 @@ export const createDatacenterFiles = (
       const { figures } = valueOrThrow(await link.ask('enteredMoney', {}));
       const sources = [scenario, past.actions, { money: figures }];
       return { ...table, currencies: hasEnteredMoney(sources) ? [...currenciesIn(sources)] : [] };
-    },
-    changedFile: async () => {
-      const [scenario, kept] = await Promise.all([files.setup(), mine.list().catch(() => [])]);
-      const name = nextNumberedName(
-        scenario.name,
-        kept.map((one) => one.name),
-      );
-      // The explicit flag must survive a rename and the deletion of assumptions.
-      const marked = hasRealNames(scenario) && { realNames: true };
-      const { assumptions, applied = [] } = scenario;
-      // Marks an import as edited, because it will differ from the cluster in its source files.
-      const edited = assumptions && !applied.at(-1)?.edited && { applied: [...applied, EDITED] };
-      return (await import('../../simulation/scenario/to-file.ts')).toFile({
-        ...scenario,
-        name,
-        ...marked,
-        ...edited,
-      });
     },
     setup: async () => valueOrThrow(await link.ask('setup', {})),
     saveSetup: (edited) => trackChange(files.designs.saveSetup(edited)),

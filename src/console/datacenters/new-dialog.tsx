@@ -1,29 +1,30 @@
-/** Connects New datacenter to the Map, the reader of files, and the worker that builds its draft. */
-import { startWhatIf } from '../../simulation/what-if/client.ts';
-import { SmallMap } from '../features/map/small-map.tsx';
+/** New datacenter, and the step from its first page to Setup. */
+import { useState } from 'react';
 import { NewDatacenterDialog } from '../features/new-datacenter/new-datacenter-dialog.tsx';
-import { Part } from '../ui/loading/part.tsx';
+import { lazyComponent } from '../ui/loading/lazy.tsx';
+import { DRAFT_PICTURE } from './draft-picture.tsx';
 import type { LazyFiles } from './lazy-files.ts';
 
-/** Parses a file while it is edited. The parser loads on demand, because it is larger than the dialog. */
-const readText = async (text: string) =>
-  (await import('../../simulation/scenario/forms/form-file.ts')).readFormText(text);
+const SetupOfNew = lazyComponent(async () => (await import('./setup-dialog.tsx')).SetupOfNew);
 
-const map = (
-  <Part name="The Map">
-    <SmallMap showsControllers={false} />
-  </Part>
-);
-
-export type NewDialogProps = { files: LazyFiles; file?: object; onClose: () => void };
-
-export function NewDialog({ files, ...props }: NewDialogProps) {
-  return (
+export function NewDialog({
+  files,
+  ...props
+}: {
+  files: LazyFiles;
+  onImport: () => void;
+  onClose: () => void;
+}) {
+  const [text, setText] = useState<string | null>(null);
+  const openFile = async (file: Blob, keep: boolean) => (await files()).openFile(file, keep);
+  return text === null ? (
     <NewDatacenterDialog
-      {...props}
-      {...{ readText, map }}
-      start={startWhatIf}
-      openFile={async (...file) => (await files()).openFile(...file)}
+      picture={DRAFT_PICTURE}
+      openFile={openFile}
+      onSetup={setText}
+      onClose={props.onClose}
     />
+  ) : (
+    <SetupOfNew {...props} {...{ text, openFile }} />
   );
 }

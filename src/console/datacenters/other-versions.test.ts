@@ -162,7 +162,7 @@ it('given targets in a file, when one is changed, then they go along to another 
   const wanted = { targets: { ...PRESETS.critical.targets, siteMinutes: null }, alreadyOwned: true };
   expect(await go(tab, '2025')).toEqual({ ok: true, actionsLeft: 0, figures: 'Your targets came along.' });
   expect(valueOrThrow(await tab.link.ask('targets', {}))).toMatchObject(wanted);
-  expect(await tab.files.changedFile()).toMatchObject(wanted);
+  expect(await tab.files.setup()).toMatchObject(wanted);
   const { file, warning } = await tab.files.withoutNames();
   expect(warning).toBeUndefined();
   await tab.link.send('setTargets', { siteMinutes: 5 });

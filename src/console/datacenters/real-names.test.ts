@@ -39,7 +39,8 @@ it("given the user's own table, then its datacenter stays marked until its names
   const tab = await openTab(await profile.start());
   const { files } = tab;
   expect(await isMarked(tab), 'after a reload').toBe(true);
-  expect(await isMarked(tab, { ...(await files.changedFile()), name: 'Mine' }), 'changed').toBe(true);
+  await tab.until(files.saveSetup({ ...(await files.setup()), name: 'Mine' }));
+  expect(await isMarked(tab), 'changed').toBe(true);
   expect(
     await isMarked(tab, Reflect.get(await files.fileExportRequest().real(), 'file') as Blob),
     'saved',

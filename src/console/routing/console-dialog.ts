@@ -6,6 +6,7 @@ import type { CompareRequest } from '../../simulation/domain/replay/comparison.t
 import type { IncomingSource } from '../datacenters/datacenter-files.ts';
 import type { ReportSection } from '../features/report/sections.ts';
 import type { ReplicaDialogOf } from '../features/virtual-machines/replica/entries.ts';
+import type { SetupStart } from '../features/setup/editor.ts';
 
 export type ConsoleDialog =
   /** `host` is the host that loses power; if null, the dialog asks. */
@@ -32,8 +33,7 @@ export type ConsoleDialog =
   | { kind: 'start-again' }
   | { kind: 'open' }
   | { kind: 'new' }
-  /** The New datacenter form, filled in from the open datacenter. */
-  | { kind: 'change' }
+  | ({ kind: 'setup' } & SetupStart)
   | { kind: 'share' }
   | { kind: 'report'; section?: ReportSection; change?: PlannedChange }
   /** A datacenter, a drill, an agenda or a result that came in a file or in a link. `others` came with that file. */

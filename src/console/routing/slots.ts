@@ -20,6 +20,7 @@ import type { Route } from './routing.ts';
 import type { CostAnswer } from '../../simulation/domain/business-figures/planning.ts';
 import type { HelpItem } from '../features/commands/search/help.ts';
 import type { GlossaryProps } from '../features/glossary/glossary-dialog.tsx';
+import type { SetupStart } from '../features/setup/editor.ts';
 
 export type WindowTools<Dialog = never> = {
   files: LazyFiles;
@@ -39,6 +40,7 @@ export type ViewCallbacks = {
   /** Opens the form of a command, prefilled from the object `on`. */
   onCommand: (name: CommandName, on: string | null) => void;
   onFaults: () => void;
+  onSetup: (start: SetupStart) => void;
   onImport: () => void;
   onReport: () => void;
   /** Opens the Report with this section. */

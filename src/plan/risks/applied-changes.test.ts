@@ -102,7 +102,7 @@ it('given a changed datacenter, then its link and its files remember the changes
   expect(linked.scenario.applied).toEqual([fix, MORE]);
   const [{ name }] = neutral.scenario.clusters;
   expect(neutral.scenario.applied).toEqual(JSON.parse(JSON.stringify([fix, MORE]).replaceAll('Main', name)));
-  expect(await tab.until(tab.files.changedFile())).toMatchObject({ applied: [fix, MORE, { edited: true }] });
+  expect(await tab.until(tab.files.setup())).toMatchObject({ applied: [fix, MORE] });
 });
 
 it('given a changed datacenter, when its entry is deleted, then the browser keeps no earlier form of it', async () => {

@@ -6,7 +6,6 @@ import { HOUR } from '../../simulation/domain/units.ts';
 import { randomRun } from '../../simulation/engine/testing/random-run.ts';
 import { SETUP_NAMES } from '../../simulation/engine/testing/random-setup.ts';
 import { sorted } from '../../simulation/engine/testing/tally.ts';
-import { formValuesIn } from '../../simulation/scenario/forms/form-file.ts';
 import { scenarioIn } from '../random-runs/case-file.ts';
 import { sampleSize } from '../sample-size.ts';
 import { partlyBare } from './partly-bare.ts';
@@ -32,11 +31,13 @@ it('given bare hosts that are set up at random among faults, then no invariant i
   );
 });
 
-it.each(OS_KEYS)('given a new datacenter of bare hosts with %s, then the form reads its file back', (os) => {
-  const scenario = scenarioIn({
-    ...newDatacenterFileOf(withChange(FIRST_VALUES, { os, bare: true })),
-    orders: [],
-  });
-  expect(scenario).toMatchObject({ clusters: [], vms: [], arrays: [{ luns: [] }] });
-  expect(formValuesIn(scenario)).toMatchObject({ values: { os, bare: true } });
-});
+it.each(OS_KEYS)(
+  'given a new datacenter of bare hosts with %s, then it has no cluster, machine or LUN',
+  (os) => {
+    const scenario = scenarioIn({
+      ...newDatacenterFileOf(withChange(FIRST_VALUES, { os, bare: true })),
+      orders: [],
+    });
+    expect(scenario).toMatchObject({ clusters: [], vms: [], arrays: [{ luns: [] }] });
+  },
+);

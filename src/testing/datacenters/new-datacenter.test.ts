@@ -20,7 +20,7 @@ import { createEngine } from '../../simulation/engine/engine.ts';
 import { diceOf, type Dice } from '../../simulation/engine/testing/dice.ts';
 import { kill } from '../../simulation/engine/testing/run.ts';
 import { firstHostToFail } from '../../console/features/overview/overview-band.tsx';
-import { readFormText } from '../../simulation/scenario/forms/form-file.ts';
+import { readFileText } from '../../simulation/scenario/file-text.ts';
 import { parseScenario } from '../../simulation/scenario/parse.ts';
 import { applySideFrame } from '../../console/store/compare/comparison-player.ts';
 import { createDatacenterStore } from '../../console/store/datacenter-store.ts';
@@ -57,7 +57,7 @@ it.each(seeds(sampleSize(2, 150)))(
   (seed) => {
     for (const values of walk(diceOf(seed), { hosts: 64, machines: MAX_IN_MIX })) {
       expect(whyNotDesign(newDesignOf(values)!, values)).toBeUndefined();
-      const read = readFormText(JSON.stringify(newDatacenterFileOf(values)));
+      const read = readFileText(JSON.stringify(newDatacenterFileOf(values)));
       expect(read.ok ? [] : read.problems.slice(0, 1)).toEqual([]);
     }
   },

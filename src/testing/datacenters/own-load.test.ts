@@ -14,7 +14,6 @@ import { OS_KEYS } from '../../simulation/domain/versions/cluster-os.ts';
 import { VERSIONS } from '../../simulation/domain/versions/versions.ts';
 import { buildWorld } from '../../simulation/engine/build.ts';
 import { contentionIn } from '../../simulation/engine/load/contention.ts';
-import { formValuesIn } from '../../simulation/scenario/forms/form-file.ts';
 import { parseScenario } from '../../simulation/scenario/parse.ts';
 import { eachNth } from '../sample-size.ts';
 
@@ -97,12 +96,10 @@ it('given 40 machines on 2008, then one array would be slow, and all that they g
   expect(all).toBe(FORTY.arrayUnits! * one);
 });
 
-it('given a sized datacenter, or one with a single array, then each opens in the form as it is', () => {
+it('given many machines in two sites, then their link is faster than usual', () => {
   const large = after(
     { hosts: 8, secondSite: 'synchronous' },
     { storage: 'hybridIscsi', machines: typicalMix(300) },
   );
   expect(large.linkGbits).toBeGreaterThan(1);
-  for (const values of [FORTY, { ...FORTY, arrayUnits: undefined }, large])
-    expect(formValuesIn(scenarioOf(values))).toEqual({ values });
 });

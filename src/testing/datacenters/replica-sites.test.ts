@@ -5,7 +5,6 @@ import { newDatacenterFileOf } from '../../simulation/domain/new-datacenter/file
 import { withChange, FIRST_VALUES, type FormValues } from '../../simulation/domain/new-datacenter/values.ts';
 import { createEngine } from '../../simulation/engine/engine.ts';
 import { checkInvariants } from '../../simulation/engine/invariants.ts';
-import { formValuesIn } from '../../simulation/scenario/forms/form-file.ts';
 import { parseScenario } from '../../simulation/scenario/parse.ts';
 import { DESIGNS } from '../../simulation/engine/testing/random-replicas.ts';
 
@@ -17,7 +16,6 @@ it.each(
   const values = changes.reduce<FormValues>((before, change) => withChange(before, change), FIRST_VALUES);
   const read = parseScenario(newDatacenterFileOf(values));
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
-  expect(formValuesIn(read.scenario)).toMatchObject({ values: { secondSite: values.secondSite } });
   const engine = createEngine(read.scenario);
   const vms = Object.values(engine.world.vms).map(({ id }) => id);
   expect(vms.map((vm) => engine.world.vms[vm].replica!.health)).toEqual(vms.map(() => 'Normal'));

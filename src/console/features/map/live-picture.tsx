@@ -9,15 +9,22 @@ import { hostBoxesIn, type PictureLayout } from '../../view-models/layout/layout
 import { useMore } from './lazy-parts.tsx';
 import { Picture, useNodeRows } from './picture.tsx';
 import type { MapScene } from './scene.ts';
-import { Services, tileWithId, type ServiceProps } from './services.tsx';
+import { Services, tileIdOf, tileWithId, type ServiceProps } from './services.tsx';
 
-type LiveProps = ServiceProps & { scene: MapScene; layout: PictureLayout; zoom: number };
+type LiveProps = ServiceProps & {
+  scene: MapScene;
+  layout: PictureLayout;
+  zoom: number;
+  /** Chooses the tile by the name of a service. */
+  chosenService?: string | undefined;
+};
 
 const NO_SERVICES: readonly UsedService[] = [];
 
-export function LivePicture({ scene, layout, zoom, services, chosen }: LiveProps) {
+export function LivePicture({ scene, layout, zoom, services, chosenService, ...props }: LiveProps) {
   const more = useMore();
   const tiles = useServiceTiles(services ?? NO_SERVICES, { count: layout.tiles.length, isPlain: false });
+  const chosen = props.chosen ?? tileIdOf(tiles, chosenService);
   const key = tileWithId(tiles, chosen)?.key ?? null;
   const hasWork = services !== null;
   const flow = useDerived(

@@ -13,6 +13,12 @@ export const isServiceId = (id: string | null): boolean => id?.startsWith(SERVIC
 export const tileWithId = (tiles: readonly ServiceTile[], id: string | null): ServiceTile | undefined =>
   tiles.find((_, i) => SERVICE + i === id);
 
+/** Returns the id of the tile that a service has to itself, if it has one. */
+export const tileIdOf = (tiles: readonly ServiceTile[], service: string | undefined): string | null => {
+  const index = tiles.findIndex(({ key }) => key === service);
+  return index < 0 ? null : SERVICE + index;
+};
+
 /** What a picture needs to draw its services and the card of the `chosen` tile. */
 export type ServiceProps = {
   /** Null if the picture has no row for them. While they are not known yet, the list is empty. */

@@ -39,11 +39,13 @@ function Small({
   added,
   showsControllers,
   pane,
+  service,
 }: {
   frames: readonly MapFrame[];
   added: readonly string[];
   showsControllers: boolean;
   pane: Pane;
+  service: string | undefined;
 }) {
   const services = useStableValue(useDatacenter(({ impact }) => impact?.work.services));
   const shown = [...added, ...(showsControllers ? frames.flatMap(chosenControllers) : [])];
@@ -76,6 +78,7 @@ function Small({
       zoom={sizeIn(pane).zoom}
       services={layouts.isRoomy ? services! : null}
       chosen={null}
+      chosenService={service}
     />
   );
 }
@@ -84,9 +87,14 @@ function Small({
 export function SmallMap({
   original,
   showsControllers = true,
+  selected,
+  service,
 }: {
   original?: Tables;
   showsControllers?: boolean;
+  /** The id of an object, or the name of a service, that is drawn as selected. */
+  selected?: string | undefined;
+  service?: string | undefined;
 }) {
   const pointing = useContext(PointingContext);
   const added = useDerived(
@@ -98,9 +106,11 @@ export function SmallMap({
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a large datacenter scrolls, also by keyboard
     <div ref={ref} className="map-pane map-small" tabIndex={0} role="img" aria-label="Map of the datacenter">
       <div aria-hidden="true">
-        <PointingContext value={{ ...pointing, added, isStill: true }}>
+        <PointingContext value={{ ...pointing, ...(selected && { selected }), added, isStill: true }}>
           {pane && topology.heat && <HeatMap frames={topology.frames} measure={pane.measure} work={null} />}
-          {pane && framed.length > 0 && <Small frames={framed} {...{ added, showsControllers, pane }} />}
+          {pane && framed.length > 0 && (
+            <Small frames={framed} {...{ added, showsControllers, pane, service }} />
+          )}
         </PointingContext>
       </div>
     </div>

@@ -15,7 +15,17 @@ it('given the details of a service on a guest cluster, when its other node takes
   show();
   const goTo = vi.fn<ViewProps['goTo']>();
   const ignored = { onSelect: () => {}, onTab: () => {}, onQuery: () => {} };
-  render(<ServicesView {...ignored} goTo={goTo} selected="Payroll" tab={null} query="" within={null} />);
+  render(
+    <ServicesView
+      onSetup={() => {}}
+      {...ignored}
+      goTo={goTo}
+      selected="Payroll"
+      tab={null}
+      query=""
+      within={null}
+    />,
+  );
   const link = await screen.findByRole('button', { name: 'GUESTS' });
 
   kill(engine, 'NODE1');

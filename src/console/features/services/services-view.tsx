@@ -1,5 +1,5 @@
 /** The Services view: each service that users get from the datacenter, with its state and dependencies. */
-import { useMemo, useState } from 'react';
+import { useMemo } from 'react';
 import { useRunAction } from '../../api-hooks/run-action.tsx';
 import { useWork } from '../../api-hooks/impact.ts';
 import { useServiceDowntime } from '../../api-hooks/recent.ts';
@@ -26,7 +26,6 @@ import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { CustomerSlider } from './customer-slider.tsx';
 import { hasCause, serviceColumns } from './service-columns.tsx';
 import { ServiceDetails } from './service-details.tsx';
-import { ServiceDialog } from './service-dialog.tsx';
 import { shownServices } from './shown-service.ts';
 import './services.css';
 
@@ -42,7 +41,11 @@ const useTilesByName = () => {
   return useMemo(() => new Map(tiles.map((tile) => [tile.key, tile])), [tiles]);
 };
 
-export function ServicesView(props: ViewProps) {
+/** `onSetup` opens Setup at a service, or with an empty name at the row that adds one. */
+type ServicesProps = ViewProps & { onSetup: (start: { section: 'services'; row: string }) => void };
+
+export function ServicesView({ onSetup, ...props }: ServicesProps) {
+  const edit = (row: string) => onSetup({ section: 'services', row });
   const { selected, onSelect, query, onQuery, goTo } = props;
   const { data, error, retry } = useAnswer('services');
   const { items: statuses = NONE, currency = '' } = data ?? {};
@@ -73,7 +76,6 @@ export function ServicesView(props: ViewProps) {
   const customers = useDatacenter((state) => state.customers);
   const store = useStore();
   const runAction = useRunAction();
-  const [edited, setEdited] = useState<ServiceStatus | 'new' | null>(null);
   const service = items.find(({ name }) => name === selected);
 
   const add = {
@@ -81,7 +83,7 @@ export function ServicesView(props: ViewProps) {
     label: 'Add service…',
     icon: 'add',
     disabled: readOnly,
-    run: () => setEdited('new'),
+    run: () => edit(''),
   } satisfies Action;
   const remove = async (name: string) =>
     (await runAction('removeService', { service: name })) && onSelect(null);
@@ -94,7 +96,7 @@ export function ServicesView(props: ViewProps) {
             label: 'Change service…',
             icon: 'settings',
             disabled: readOnly,
-            run: () => setEdited(one),
+            run: () => edit(one.name),
           },
           {
             id: 'remove',
@@ -122,66 +124,55 @@ export function ServicesView(props: ViewProps) {
     'Loading services…'
   );
   return (
-    <>
-      <ViewLayout
-        title="Services"
-        count={data && items.length}
-        rows={14}
-        longDetails={props.tab === 'dependencies'}
-        tools={
-          <>
-            <SearchBox value={query} onChange={onQuery} />
-            {!isColumn &&
-              [...actionsOf(service).slice(0, 1), add].map((it) => <ToolButton key={it.id} action={it} />)}
-          </>
-        }
-        main={
-          <div className="services-page">
-            {customers && <CustomerSlider customers={customers} readOnly={readOnly} />}
-            <div className="services-grid">
-              <PersistentGrid
-                label="Services"
-                memory={memory}
-                rows={items}
-                getRowId={rowId}
-                {...selection}
-                filterText={query}
-                actionsOf={([id]) => actionsOf(items.find(({ name }) => name === id))}
-                onActivate={(row) => readOnly === undefined && setEdited(row)}
-                selectFirst={data !== undefined}
-                impactOf={() => (row) => serviceImpact(row, store.getState())}
-                noun="service"
-                onClearFilter={() => onQuery('')}
-                emptyText={empty}
-              />
-            </div>
+    <ViewLayout
+      title="Services"
+      count={data && items.length}
+      rows={14}
+      longDetails={props.tab === 'dependencies'}
+      tools={
+        <>
+          <SearchBox value={query} onChange={onQuery} />
+          {!isColumn &&
+            [...actionsOf(service).slice(0, 1), add].map((it) => <ToolButton key={it.id} action={it} />)}
+        </>
+      }
+      main={
+        <div className="services-page">
+          {customers && <CustomerSlider customers={customers} readOnly={readOnly} />}
+          <div className="services-grid">
+            <PersistentGrid
+              label="Services"
+              memory={memory}
+              rows={items}
+              getRowId={rowId}
+              {...selection}
+              filterText={query}
+              actionsOf={([id]) => actionsOf(items.find(({ name }) => name === id))}
+              onActivate={(row) => readOnly === undefined && edit(row.name)}
+              selectFirst={data !== undefined}
+              impactOf={() => (row) => serviceImpact(row, store.getState())}
+              noun="service"
+              onClearFilter={() => onQuery('')}
+              emptyText={empty}
+            />
           </div>
-        }
-        details={
-          service ? (
-            <ServiceDetails {...props} service={service} all={items} currency={currency} />
-          ) : data && selected !== null ? (
-            <NotInDatacenter noun="service" onShowAll={() => onSelect(null)} />
-          ) : null
-        }
-        sections={[
-          {
-            title: service?.name ?? 'Service',
-            actions: actionsOf(service),
-            emptyText: 'Select a service to see the available actions.',
-          },
-          { title: 'All services', actions: [add, outages] },
-        ]}
-      />
-      {edited && (
-        <ServiceDialog
-          service={edited === 'new' ? null : edited}
-          all={items}
-          fromRoles={data?.fromRoles ?? false}
-          onDone={onSelect}
-          onClose={() => setEdited(null)}
-        />
-      )}
-    </>
+        </div>
+      }
+      details={
+        service ? (
+          <ServiceDetails {...props} service={service} all={items} currency={currency} />
+        ) : data && selected !== null ? (
+          <NotInDatacenter noun="service" onShowAll={() => onSelect(null)} />
+        ) : null
+      }
+      sections={[
+        {
+          title: service?.name ?? 'Service',
+          actions: actionsOf(service),
+          emptyText: 'Select a service to see the available actions.',
+        },
+        { title: 'All services', actions: [add, outages] },
+      ]}
+    />
   );
 }

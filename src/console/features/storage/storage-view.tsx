@@ -140,8 +140,7 @@ function NoLuns({ isNarrowed, goTo }: Pick<ViewProps, 'goTo'> & { isNarrowed: bo
       title="No shared storage"
       action={{ label: 'Show the hosts', run: () => goTo('hosts') }}
     >
-      This datacenter has no LUNs. Create one with New LUN, or add an array with Change this datacenter on the
-      File menu.
+      This datacenter has no LUNs. Create one with New LUN, or add an array with Setup on the File menu.
     </EmptyState>
   );
 }

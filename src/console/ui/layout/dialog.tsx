@@ -1,6 +1,7 @@
 import { Dialog as BaseDialog } from '@base-ui/react/dialog';
 import {
   createContext,
+  use,
   useEffect,
   useState,
   type CSSProperties,
@@ -8,6 +9,7 @@ import {
   type MouseEvent,
   type ReactNode,
 } from 'react';
+import { Button } from '../controls/button.tsx';
 import type { ExplainedWord } from '../text/explained.tsx';
 import { manualPageOf, type ManualTopic } from '../manual-pages.ts';
 import { DialogNotices } from './notice-lines.tsx';
@@ -19,6 +21,13 @@ import { countDialog } from './open-dialogs.ts';
 
 /** Closes the enclosing dialog without asking about unsaved input. Outside of a dialog it does nothing. */
 export const CloseDialogContext = createContext(() => {});
+
+const DismissContext = createContext(() => {});
+
+/** A Cancel button that asks before it discards input, for a dialog in which that can be many minutes of work. */
+export function DismissButton() {
+  return <Button onClick={use(DismissContext)}>Cancel</Button>;
+}
 
 type DialogProps = {
   title: string;
@@ -65,7 +74,9 @@ function OpenDialog({ onClose, hasDraft = false, ...content }: Omit<DialogProps,
         <BaseDialog.Backdrop className="ui-backdrop" />
         <InDialogContext value>
           <CloseDialogContext value={onClose}>
-            <Content {...content} question={question} onChange={onChange} />
+            <DismissContext value={() => dismiss(false)}>
+              <Content {...content} question={question} onChange={onChange} />
+            </DismissContext>
           </CloseDialogContext>
         </InDialogContext>
       </BaseDialog.Portal>

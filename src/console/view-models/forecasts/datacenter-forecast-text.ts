@@ -42,10 +42,14 @@ const weaknessOf = (
 
 const lossText = ({ loss }: DatacenterForecast): string => {
   if (!loss) return 'There is no failover to forecast.';
+  const { service } = loss;
+  const time = approximateTimeText(loss.ms);
   const outcome = {
-    worksAgain: `everyone works again after about ${approximateTimeText(loss.ms)}`,
-    keptWorking: 'everyone keeps working',
-    waitsForYou: 'people wait for an administrator',
+    worksAgain: service
+      ? `${service} is back after about ${time}`
+      : `everyone works again after about ${time}`,
+    keptWorking: `${service ?? 'everyone'} keeps working`,
+    waitsForYou: `${service ? `${service} waits` : 'people wait'} for an administrator`,
   }[loss.outcome];
   return `If ${loss.host} fails, ${outcome}.`;
 };

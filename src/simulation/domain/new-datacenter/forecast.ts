@@ -4,12 +4,17 @@ import type { Film } from '../film/film.ts';
 import type { ClusterId } from '../ids.ts';
 import type { SimMs } from '../units.ts';
 
+/** The object of a draft that its user is looking at. */
+export type DraftSubject = { kind: 'vm' | 'host' | 'service' | 'array' | 'site' | 'cluster'; name: string };
+
 export type DatacenterForecast = {
   /** The names of the virtual machines that do not run at the start. */
   off: string[];
   /** As the Overview asks for it. */
   tolerances: Partial<Record<ClusterId, Tolerance | null>>;
-  /** The film of the power loss that the Overview offers first; null without one. `ms` is its ending's. */
-  loss: { host: string; outcome: Film['outcome']; ms: SimMs } | null;
-  memory: { host: string; usedMB: number; totalMB: number }[];
+  /**
+   * The power loss of the subject's host, or else the one that the Overview offers first; null without one. `ms` is how
+   * long people wait: those of `service`, or else all.
+   */
+  loss: { host: string; service?: string; outcome: Film['outcome']; ms: SimMs } | null;
 };

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { formValuesIn } from '../../scenario/forms/form-file.ts';
 import { parseScenario } from '../../scenario/parse.ts';
 import { newDatacenterFileOf } from './file.ts';
 import { FIRST_VALUES, type FormValues } from './values.ts';
@@ -31,17 +30,15 @@ describe('the volumes of a new datacenter', () => {
     'given mount points, %d hosts and %d more machines, then 21 LUNs get letters and the others folders',
     (hosts, count) => {
       const values = withWeb(hosts, count, 'mount-points');
-      const { scenario, luns } = made(values);
+      const { luns } = made(values);
       expect(luns.filter(({ letter }) => letter !== null)).toHaveLength(Math.min(21, 6 + count));
       expect(luns.filter(({ mountedUnder }) => mountedUnder)).toHaveLength(Math.max(0, 6 + count - 21));
-      expect(formValuesIn(scenario)).toEqual({ values });
     },
   );
 
-  it('given a cluster file system in 2008, then all machines share its volumes, and the form reads that back', () => {
+  it('given a cluster file system in 2008, then all machines share its volumes', () => {
     const values = withWeb(3, 20, 'cluster-file-system');
-    const { scenario, luns } = made(values);
+    const { luns } = made(values);
     expect(new Set(luns.map(({ kind }) => kind))).toEqual(new Set(['cluster-file-system']));
-    expect(formValuesIn(scenario)).toEqual({ values });
   });
 });

@@ -10,7 +10,7 @@ type Path = { letter?: string; mountedUnder?: string };
  * are meant to run apart never share a root disk, and keep their GUID paths if no letter is left.
  */
 export const lunPathsOf = (
-  machines: readonly PlacedMachine[],
+  machines: readonly Pick<PlacedMachine, 'on' | 'apart'>[],
   luns: readonly string[],
   witness: string,
 ): Path[] => {

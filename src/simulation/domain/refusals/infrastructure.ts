@@ -98,7 +98,7 @@ export const infrastructureRefusals = {
     title: 'The adapters are not simulated',
     reason:
       'The datacenter file connects no adapter of {host} to a network, so the host counts as having all that it needs.',
-    next: 'Choose File, Change this datacenter, and list the adapters of {host} under "nics".',
+    next: 'Choose File, Setup, More, Edit the file, and list the adapters of {host} under "nics".',
   },
   'too-many-adapters': {
     title: 'No room for another adapter',

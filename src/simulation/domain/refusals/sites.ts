@@ -5,7 +5,7 @@ export const siteRefusals = {
   'has-sites': {
     title: 'The datacenter already has sites',
     reason: 'This action adds a second site to a datacenter that has only one.',
-    next: 'Choose File, Change this datacenter, and list further sites in the file.',
+    next: 'Choose File, Setup, and add the site under Sites and hosts.',
   },
   'site-name-taken': {
     title: 'The name is taken',
@@ -21,7 +21,7 @@ export const siteRefusals = {
   'site-with-sas': {
     title: 'The array cannot replicate',
     reason: '{cluster} uses a shared SAS array, which cannot send a copy to another site.',
-    next: 'Choose File, Change this datacenter, and select iSCSI or Fibre Channel.',
+    next: 'Choose File, Setup, and give the storage the kind iSCSI or Fibre Channel.',
   },
   'site-without-luns': {
     title: 'Nothing to replicate',

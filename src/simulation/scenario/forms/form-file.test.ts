@@ -1,5 +1,4 @@
 /** The form for a new datacenter, its file, and the way back. */
-import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { OS_KEYS } from '../../domain/versions/cluster-os.ts';
 import { newDatacenterFileOf } from '../../domain/new-datacenter/file.ts';
@@ -20,9 +19,8 @@ import { VERSIONS } from '../../domain/versions/versions.ts';
 import { diceOf, type Dice } from '../../engine/testing/dice.ts';
 import { watched } from '../../engine/testing/watched.ts';
 import { sampleSize } from '../../../testing/sample-size.ts';
-import { readFormText, formValuesIn } from './form-file.ts';
+import { fileTextOf, readFileText } from '../file-text.ts';
 import { parseScenario } from '../parse.ts';
-import { toFile } from '../to-file.ts';
 
 /** Each field as a person would set it, in this order. */
 const drawn = (dice: Dice): FormValues => {
@@ -58,13 +56,12 @@ const scenarioOf = (values: FormValues) => {
 const RUNS = sampleSize(5, 120);
 
 describe('the file of a form', () => {
-  it('given any answers, when their file is read, then it is a datacenter with the same answers', () => {
+  it('given any answers, when their file is read, written and read again, then it is the same datacenter', () => {
     for (let i = 0; i < RUNS; i += 1) {
       const values = drawn(diceOf(`form-${i}`));
       const scenario = scenarioOf(values);
-      expect(formValuesIn(scenario)).toEqual({ values });
-      expect(readFormText(jsonText(newDatacenterFileOf(values)))).toMatchObject({ ok: true, values });
-      expect(readFormText(JSON.stringify(toFile(scenario)))).toMatchObject({ ok: true, values });
+      expect(readFileText(jsonText(newDatacenterFileOf(values)))).toEqual({ ok: true, scenario });
+      expect(readFileText(fileTextOf(scenario))).toEqual({ ok: true, scenario });
     }
   });
 
@@ -83,42 +80,16 @@ const lineWith = (text: string, part: string): number =>
   text.split('\n').findIndex((line) => line.includes(part)) + 1;
 
 describe('a file that was edited', () => {
-  it('given a setting that the form does not ask for, then it is named with its line', () => {
-    const text = textOf(FIRST_VALUES).replace('"sizeMB": 51200', '"sizeMB": 60000');
-    const line = lineWith(text, '60000');
-    expect(readFormText(text)).toEqual({
-      ok: true,
-      name: 'My datacenter',
-      values: null,
-      beyond: [{ field: 'arrays[0].luns[0].sizeMB', line }],
-    });
-  });
-
-  it('given a setting that the form asks for, then the form has it', () => {
-    const text = textOf(FIRST_VALUES).replaceAll('"ramMB": 32768', '"ramMB": 65536');
-    expect(readFormText(text)).toMatchObject({ values: { ...FIRST_VALUES, memoryGB: 64 } });
-  });
-
-  it.each(['reference', 'r2-shared-volumes', 'two-node'])(
-    'given %s, which no form made, then only the file is used',
-    (name) => {
-      const file = new URL(`../../../../public/datacenters/${name}.json`, import.meta.url);
-      const read = readFormText(readFileSync(file, 'utf8'));
-      expect(read).toMatchObject({ ok: true, values: null });
-      expect(read.ok && read.beyond.length).toBeGreaterThan(0);
-    },
-  );
-
   it('given a wrong value, then the problem has the line of that value', () => {
     const text = textOf(FIRST_VALUES).replace('"on": "HVNODE03"', '"on": "HVNODE09"');
-    const read = readFormText(text);
+    const read = readFileText(text);
     expect(read.ok ? [] : read.problems.map(({ line }) => line)).toContain(lineWith(text, 'HVNODE09'));
   });
 
   it('given a missing value, then the problem has the line where its object begins', () => {
     const text =
       '{\n  "format": "failover-lab/1",\n  "name": "A",\n  "hosts": [\n    { "name": "B" }\n  ]\n}';
-    expect(readFormText(text)).toMatchObject({ problems: [{ field: 'hosts[0].ramMB', line: 5 }] });
+    expect(readFileText(text)).toMatchObject({ problems: [{ field: 'hosts[0].ramMB', line: 5 }] });
   });
 
   it.each([
@@ -129,6 +100,6 @@ describe('a file that was edited', () => {
     ['a missing quote', '{\n  "a": "b\n}', 2, /closing double quote/],
     ['something after the end', '{}\n{}', 2, /remove the rest/],
   ])('given %s, then the problem is at that line', (_, text, line, next) => {
-    expect(readFormText(text)).toMatchObject({ problems: [{ line, next: expect.stringMatching(next) }] });
+    expect(readFileText(text)).toMatchObject({ problems: [{ line, next: expect.stringMatching(next) }] });
   });
 });

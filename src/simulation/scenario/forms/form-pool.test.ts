@@ -4,7 +4,6 @@ import { formWarningsOf } from '../../domain/new-datacenter/advice.ts';
 import { capacityText, defaultPool } from '../../domain/new-datacenter/pool.ts';
 import { withChange, FIRST_VALUES, type FormValues } from '../../domain/new-datacenter/values.ts';
 import { LAYOUTS, RESILIENCIES, whyNotOffered } from '../../domain/pools/layouts.ts';
-import { formValuesIn } from './form-file.ts';
 import { parseScenario } from '../parse.ts';
 
 const after = (...changes: Partial<FormValues>[]): FormValues =>
@@ -19,19 +18,15 @@ const DESIGNS = [2, 3, 4, 16].flatMap((hosts) =>
 );
 
 describe('a new datacenter with Storage Spaces Direct', () => {
-  it.each(DESIGNS)(
-    'given %i hosts and %s, then the file is valid, and the form can show it again',
-    (hosts, resiliency) => {
-      const pool = { media: 'hardDisks', drives: 24, driveGB: 15_360, resiliency } as const;
-      const values = after(...POOL, { hosts }, { pool });
-      const read = parseScenario(newDatacenterFileOf(values));
-      if (!read.ok) throw new Error(JSON.stringify(read.problems));
-      expect(formValuesIn(read.scenario)).toEqual({ values });
-      // Losing two of three servers loses the quorum of the pool.
-      const spare = Math.min(LAYOUTS[resiliency].survives, Math.floor(hosts / 2));
-      expect(read.scenario.arrays.map((it) => it.pool?.spare)).toEqual([spare]);
-    },
-  );
+  it.each(DESIGNS)('given %i hosts and %s, then the file is valid', (hosts, resiliency) => {
+    const pool = { media: 'hardDisks', drives: 24, driveGB: 15_360, resiliency } as const;
+    const values = after(...POOL, { hosts }, { pool });
+    const read = parseScenario(newDatacenterFileOf(values));
+    if (!read.ok) throw new Error(JSON.stringify(read.problems));
+    // Losing two of three servers loses the quorum of the pool.
+    const spare = Math.min(LAYOUTS[resiliency].survives, Math.floor(hosts / 2));
+    expect(read.scenario.arrays.map((it) => it.pool?.spare)).toEqual([spare]);
+  });
 
   it('given two drives, then nesting gives way to a mirror, hard disks get four, and each file is valid', () => {
     const designs = (['flash', 'hardDisks'] as const).map((media) =>
@@ -47,7 +42,7 @@ describe('a new datacenter with Storage Spaces Direct', () => {
     ]);
     for (const values of designs) {
       const read = parseScenario(newDatacenterFileOf(values));
-      expect(read.ok && formValuesIn(read.scenario)).toEqual({ values });
+      expect(read).toMatchObject({ ok: true });
     }
   });
 

@@ -5,7 +5,7 @@ import { runLab, smallCase } from '../../../cli/testing/outside.ts';
 import { askFiles } from '../../replay/files/client.ts';
 import { openStory } from '../../../present/story/open.ts';
 import { fileOf } from '../../../present/story/testing/files.ts';
-import { readFormText } from '../forms/form-file.ts';
+import { readFileText } from '../file-text.ts';
 import { readJsonText } from '../json-file.ts';
 import { normalizeDatacenter, parseScenario } from '../parse.ts';
 import { fileWith, type Change } from '../testing/small-file.ts';
@@ -84,7 +84,7 @@ describe('a datacenter file typed by hand', () => {
   it('when the editor finds a mistake in it, then that is the only one, with its line and field', () => {
     const text = typed(smallCase()).replace('" 640"', '"much"');
     const line = text.split('\n').findIndex((one) => one.includes('much')) + 1;
-    expect(readFormText(text)).toMatchObject({ problems: [{ field: 'vms[0].usedMB', line }] });
+    expect(readFileText(text)).toMatchObject({ problems: [{ field: 'vms[0].usedMB', line }] });
   });
 });
 

@@ -35,6 +35,7 @@ export const AROUND = {
   onOpen: noted('onOpen'),
   onQuery: noted('onQuery'),
   onReport: noted('onReport'),
+  onSetup: noted('onSetup'),
   onResume: noted('onResume'),
   onSelect: noted('onSelect'),
   onShow: noted('onShow'),

@@ -1,7 +1,8 @@
 /** Search synonyms for the window's actions, by action id. */
 export const WINDOW_SYNONYMS: Partial<Record<string, string>> = {
   new: 'new datacenter, new cluster, create cluster, wizard',
-  change: 'edit datacenter, new host, add lun',
+  setup:
+    'change this datacenter, edit datacenter, my company, working hours, paste machines, new host, add lun',
   import: 'inventory, rvtools, azure migrate, collector',
   open: 'my datacenters, samples, open file, load, upload, recent, rename datacenter, delete datacenter, examples, demo, templates, another datacenter',
   save: 'export, download, backup, save datacenter',

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { DATACENTERS } from '../../../datacenters/datacenters.ts';
-import { changedName, nameOnVersion, nextNumberedName } from '../../../datacenters/version-name.ts';
+import { changedName, nameOnVersion } from '../../../datacenters/version-name.ts';
 import { isServing, vmHost } from '../../../../simulation/domain/machines/vm-status.ts';
 import type { Scenario } from '../../../../simulation/domain/scenario.ts';
 import { MINUTE } from '../../../../simulation/domain/units.ts';
@@ -135,7 +135,7 @@ it('given the samples, then each has a button, except the bare hosts, which have
 
 it('given a changed copy of a sample, then it keeps the button', () => {
   const sample = productDatacenter('two-sites');
-  const name = nextNumberedName(changedName(sample.name), []);
+  const name = `${changedName(sample.name)} (2)`;
   expect(opened({ ...sample, name }).next()?.label).toBe('Take down Site A');
 });
 

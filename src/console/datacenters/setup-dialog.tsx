@@ -1,0 +1,72 @@
+/** Connects Setup to the datacenter that it edits: the open one, or a new one. */
+import { Suspense, use, useState } from 'react';
+import type { Scenario } from '../../simulation/domain/scenario.ts';
+import { asEntered } from '../../simulation/domain/setup/entered.ts';
+import { parseScenarioText } from '../../simulation/scenario/parse.ts';
+import { useReplacement } from '../api-hooks/commands.ts';
+import { useOpening, type OpenOther } from '../api-hooks/opening.ts';
+import { savedTextOf } from '../features/setup/draft/problems.ts';
+import type { SetupStart } from '../features/setup/editor.ts';
+import { SetupDialog } from '../features/setup/setup-dialog.tsx';
+import { same } from '../../lib/same.ts';
+import { chooseFile } from './choose-file.ts';
+import { DRAFT_PICTURE } from './draft-picture.tsx';
+import type { LazyFiles } from './lazy-files.ts';
+
+type Props = { onImport: () => void; onClose: () => void };
+
+const SHARED = { picture: DRAFT_PICTURE, chooseFile };
+
+const scenarioIn = (text: string): Scenario => {
+  const read = parseScenarioText(text);
+  if (!read.ok) throw new Error(read.problems[0].reason);
+  return read.scenario;
+};
+
+export function SetupOfNew({
+  text,
+  openFile,
+  ...props
+}: Props & { text: string; openFile: OpenOther<Blob> }) {
+  const [scenario] = useState(() => scenarioIn(text));
+  const { start, problem, isLost, isPending, kept } = useOpening(openFile, props.onClose);
+  const saving = {
+    start: (edited: Scenario) => void start(new Blob([savedTextOf(scenario, edited)])),
+    label: isLost ? 'Save setup anyway' : 'Save setup',
+    notice: kept,
+    problem,
+    isPending,
+  };
+  return <SetupDialog {...SHARED} {...props} {...{ scenario, saving }} />;
+}
+
+type OpenProps = Props & SetupStart & { files: LazyFiles };
+
+export function SetupOfOpen(props: OpenProps) {
+  const [setup] = useState(() => props.files().then((files) => files.setup()));
+  // Only the child suspends. A component that suspends before it mounts loses its state, and would ask endlessly.
+  return (
+    <Suspense>
+      <WithSetup {...props} setup={setup} />
+    </Suspense>
+  );
+}
+
+const NOTICE = 'Saving starts at time zero. Undo brings the history back.';
+
+function WithSetup({ setup, files, ...props }: OpenProps & { setup: Promise<Scenario> }) {
+  const scenario = use(setup);
+  const { mutate, error, isPending } = useReplacement(async (edited: Scenario) =>
+    (await files()).saveSetup(asEntered(scenario, edited)),
+  );
+  const saving = {
+    // Without a change, the history stays.
+    start: (edited: Scenario) =>
+      same(edited, scenario) ? props.onClose() : mutate(edited, { onSuccess: props.onClose }),
+    label: 'Save setup',
+    notice: NOTICE,
+    problem: error?.message ?? null,
+    isPending,
+  };
+  return <SetupDialog {...SHARED} {...props} {...{ scenario, saving }} />;
+}

@@ -1,0 +1,126 @@
+/** The kinds of cell that the tables are made of. */
+import { compact } from '../../../../lib/tables/fields.ts';
+import { shortenedCell } from '../../../../lib/tables/sheet.ts';
+import { listed } from '../../../../simulation/domain/text/listed.ts';
+import { isAssumed, type Assumable } from '../../../../simulation/domain/setup/assumed.ts';
+import { amountText, readNumber, type Measure } from './amounts.ts';
+import { CHECKED, UNCHECKED, type Column, type Field, type CellRefusal } from './table.ts';
+import { confirm, type Workspace } from './workspace.ts';
+
+export type Setter<T> = (value: T) => CellRefusal | undefined | void;
+
+/** Shows a field as assumed while its row lists `key`, and takes it off that list when the field is typed over. */
+export const marked = (row: Assumable, key: string, field: Field): Field => ({
+  ...field,
+  isAssumed: isAssumed(row, key) || (field.isAssumed ?? false),
+  write: (text, style) => {
+    const refusal = field.write!(text, style);
+    if (!refusal) confirm(row, key);
+    return refusal;
+  },
+});
+
+export const numberField = (value: number | undefined, measure: Measure, set: Setter<number>): Field => ({
+  text: value === undefined ? '' : amountText(value, measure),
+  write: (text, style) => {
+    const read = readNumber(text, measure, style);
+    return typeof read === 'number' ? (set(read) ?? undefined) : read;
+  },
+});
+
+type NumberKey<Row> = { [K in keyof Row]-?: Row[K] extends number ? K : never }[keyof Row] & string;
+
+/** A column for a whole number of the row itself. */
+export const numberColumn = <Row extends Assumable>(
+  key: NumberKey<Row>,
+  amount: Measure,
+  look: Pick<Column<Row>, 'title' | 'width' | 'isRare' | 'headings' | 'explain' | 'fileFields'>,
+  set?: (row: Row, value: number, workspace: Workspace) => CellRefusal | undefined | void,
+): Column<Row> => ({
+  ...look,
+  id: key,
+  kind: 'number',
+  amount,
+  field: (row, workspace) =>
+    marked(
+      row,
+      key,
+      numberField(row[key] as number, amount, (value) =>
+        set ? set(row, Math.round(value), workspace) : void Reflect.set(row, key, Math.round(value)),
+      ),
+    ),
+});
+
+/** Returns the labels that contain the text, those that begin with it first. */
+export const completions = (labels: readonly string[], typed: string): string[] => {
+  const key = compact(typed);
+  const { first = [], later = [] } = Object.groupBy(
+    labels.filter((label) => compact(label).includes(key)),
+    (label) => (compact(label).startsWith(key) ? 'first' : 'later'),
+  );
+  return [...first, ...later];
+};
+
+/** Completes the last name of a list. */
+export const completeLast = (names: readonly string[], typed: string): string[] => {
+  const [, before = '', last] = /^(.*(?:\s(?:and|or)\s+|[,;(]\s*))?(.*)$/i.exec(typed)!;
+  return completions(names, last).map((name) => before + name);
+};
+
+export type Choices<T> = readonly (readonly [value: T, label: string])[];
+
+/** Takes a label, its value, or the part of only one label. `guess` reads other words for a value. */
+export const choiceField = <T>(
+  text: string,
+  choices: () => Choices<T>,
+  set: Setter<T>,
+  guess?: (text: string) => T | undefined,
+): Field => ({
+  text,
+  suggest: (typed) =>
+    completions(
+      choices().map(([, label]) => label),
+      typed,
+    ),
+  write: (typed) => {
+    const all = choices();
+    const key = compact(typed);
+    const exact =
+      all.find(([, label]) => label === typed) ??
+      all.find(([value, label]) => compact(label) === key || value === typed);
+    if (exact) return set(exact[0]) ?? undefined;
+    const labels = all.map(([, label]) => label);
+    const near = key === '' ? [] : completions(labels, typed);
+    const value = near.length === 1 ? all[labels.indexOf(near[0])][0] : guess?.(typed);
+    if (value !== undefined) return set(value) ?? undefined;
+    const offered = near.at(0) ?? text;
+    return {
+      reason:
+        typed === '' ? 'This cell needs a value.' : `“${shortenedCell(typed)}” is not one of the choices.`,
+      next: `The choices are ${listed(labels, 4)}.`,
+      ...(labels.includes(offered) && { repair: { label: `Use ${offered}`, text: offered } }),
+    };
+  },
+});
+
+/** A choice among the keys of a table of labels. */
+export const labelField = <K extends string>(
+  value: K,
+  labels: Partial<Record<K, string>>,
+  set: Setter<K>,
+): Field => choiceField(labels[value] ?? value, () => Object.entries(labels) as [K, string][], set);
+
+const YES = /^(y|yes|x|1|true|on|ja|j|wahr|oui|s[ií]|✓|✔)$/i;
+const NO = /^(|n|no|0|false|off|-|–|nein|falsch|non)$/i;
+
+export const checkField = (isOn: boolean, set: Setter<boolean>): Field => ({
+  text: isOn ? CHECKED : UNCHECKED,
+  write: (text) =>
+    YES.test(text) || NO.test(text)
+      ? (set(YES.test(text)) ?? undefined)
+      : {
+          reason: `“${shortenedCell(text)}” is neither yes nor no.`,
+          next: 'Check the box, or leave it as it is.',
+          repair: { label: 'Use Yes', text: CHECKED },
+        },
+});

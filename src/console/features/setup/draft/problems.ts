@@ -1,0 +1,50 @@
+/** Checks a draft as its file will be checked, and finds the cell of each problem. */
+import type { Scenario } from '../../../../simulation/domain/scenario.ts';
+import { asEntered } from '../../../../simulation/domain/setup/entered.ts';
+import { parseScenario } from '../../../../simulation/scenario/parse.ts';
+import type { ScenarioProblem } from '../../../../simulation/scenario/problems.ts';
+import { toFile } from '../../../../simulation/scenario/to-file.ts';
+import type { CellAddress } from './draft.ts';
+import type { CellRefusal, Table } from './table.ts';
+import { Workspace } from './workspace.ts';
+
+export type CellProblem = CellAddress & { refusal: CellRefusal };
+
+/** `others` concern parts of the file that no table shows. `valid` is the scenario as it would be saved. */
+export type Checked = { valid: Scenario | null; cells: CellProblem[]; others: ScenarioProblem[] };
+
+const located = (
+  problem: ScenarioProblem,
+  file: object,
+  workspace: Workspace,
+  tables: readonly Table[],
+): CellProblem | null => {
+  const [, list, index, key] = /^(\w+)\[(\d+)\](?:\.(\w+))?/.exec(problem.field) ?? [];
+  const table = tables.find(({ fileLists }) => fileLists?.includes(list));
+  if (!table) return null;
+  const { name } = (Reflect.get(file, list) as { name: string }[])[Number(index)];
+  const row = table.rows(workspace).find((it) => table.nameOf(it) === name);
+  if (!row) return null;
+  const columns = table.columns(workspace);
+  const column =
+    columns.find((it) => (it.id === key || it.fileFields?.includes(key)) && it.field(row, workspace)) ??
+    columns[0];
+  return { table, row: name, column: column.id, refusal: column.explain?.(row, workspace) ?? problem };
+};
+
+export const check = (scenario: Scenario, tables: readonly Table[]): Checked => {
+  const file = toFile(scenario);
+  const read = parseScenario(file);
+  if (read.ok) return { valid: read.scenario, cells: [], others: [] };
+  const workspace = new Workspace(scenario);
+  const cells = read.problems.map((problem) => located(problem, file, workspace, tables));
+  return {
+    valid: null,
+    cells: cells.filter((cell) => cell !== null),
+    others: read.problems.filter((_, i) => cells[i] === null),
+  };
+};
+
+/** Returns the file that saving would write for an edit of `first`. */
+export const savedTextOf = (first: Scenario, edited: Scenario): string =>
+  JSON.stringify(toFile(asEntered(first, edited)));

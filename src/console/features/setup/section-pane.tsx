@@ -1,0 +1,101 @@
+/** The tables of the open section, with what to do above them, and what happened below. */
+import { useStore } from 'zustand';
+import { formatQuantity } from '../../../lib/format/format.ts';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
+import { goToCell, openFile, type Editor } from './editor.ts';
+import type { CellProblem, Checked } from './draft/problems.ts';
+import type { Workspace } from './draft/workspace.ts';
+import { removeRows } from './sheet/row-commands.ts';
+import { RowForm } from './sheet/row-form.tsx';
+import { RowList } from './sheet/row-list.tsx';
+import type { SheetView } from './sheet/sheet-view.ts';
+import { Sheet } from './sheet/sheet.tsx';
+import { SECTIONS, sectionOf, sectionWith } from './tables/sections.ts';
+import { UnlistedMachines } from './unlisted-machines.tsx';
+
+/** From this many rows on, a table has a filter. */
+const FILTERED_FROM = 21;
+
+type PaneProps = {
+  editor: Editor;
+  workspace: Workspace;
+  views: readonly SheetView[];
+  /** The refused cells, then those with which the file fails its checks. */
+  problems: readonly CellProblem[];
+  others: Checked['others'];
+  isPhone: boolean;
+};
+
+export function SectionPane({ editor, workspace, views, isPhone, ...problems }: PaneProps) {
+  const section = useStore(editor, (state) => state.section);
+  const filter = useStore(editor, (state) => state.filter);
+  const Rows = isPhone ? RowList : Sheet;
+  return (
+    <>
+      <div className="setup-lead">
+        <span>{sectionWith(section).lead}</span>
+        {(filter !== '' || views.some(({ rows }) => rows.length >= FILTERED_FROM)) && (
+          <input
+            type="search"
+            aria-label="Filter"
+            placeholder="Filter"
+            value={filter}
+            onChange={({ target }) => editor.setState({ filter: target.value })}
+          />
+        )}
+        <span className="setup-assumed">{section === 'company' ? 'Italic: assumed' : '~ assumed'}</span>
+      </div>
+      <div className="setup-pane">
+        {views.map((view) =>
+          view.table.isForm ? (
+            <RowForm key={view.table.id} {...{ editor, view }} row={0} />
+          ) : (
+            <Rows key={view.table.id} {...{ editor, view }} />
+          ),
+        )}
+        {views.length === 1 && <Proposals editor={editor} view={views[0]} />}
+        {section === 'services' && <UnlistedMachines {...{ editor, workspace }} />}
+      </div>
+      <Status editor={editor} {...problems} />
+    </>
+  );
+}
+
+function Proposals({ editor, view }: { editor: Editor; view: SheetView }) {
+  const rows = [...view.rows.keys()].filter((row) => view.table.isProposed?.(view.rows[row]));
+  return (
+    rows.length > 0 && (
+      <p>
+        <LinkButton onClick={() => removeRows(editor, view, rows)}>
+          Remove {formatQuantity(rows.length, 'assumed row')}
+        </LinkButton>
+      </p>
+    )
+  );
+}
+
+/** An entry can make a cell of another section wrong, such as a replica for which its host has no space. */
+function Status({ editor, problems, others }: Pick<PaneProps, 'editor' | 'problems' | 'others'>) {
+  const section = useStore(editor, (state) => state.section);
+  const note = useStore(editor, (state) => state.note);
+  const elsewhere = problems.find(({ table }) => sectionOf(table) !== section);
+  const [other] = others;
+  return (
+    <div className="setup-status" role="status">
+      {note && <p>{note}</p>}
+      {elsewhere && (
+        <p className="setup-wrong">
+          {elsewhere.refusal.reason}{' '}
+          <LinkButton onClick={() => goToCell(editor, elsewhere)}>
+            Show in {SECTIONS[sectionOf(elsewhere.table)].title}
+          </LinkButton>
+        </p>
+      )}
+      {others.length > 0 && (
+        <p className="setup-wrong">
+          {other.reason} <LinkButton onClick={() => openFile(editor)}>Show in the file</LinkButton>
+        </p>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,210 @@
+/** The table of virtual machines. */
+import {
+  appLabel,
+  APPS,
+  GUESTS,
+  type AppKey,
+  type GuestKey,
+} from '../../../../simulation/domain/machines/guests.ts';
+import type { ScenarioVm } from '../../../../simulation/domain/scenario.ts';
+import { LARGEST } from '../../../../simulation/domain/versions/versions.ts';
+import { isAssumed } from '../../../../simulation/domain/setup/assumed.ts';
+import { count, GB, gbText, gigabytes } from '../draft/amounts.ts';
+import { checkField, choiceField, marked, numberColumn, numberField } from '../draft/fields.ts';
+import {
+  addMachine,
+  diskSizeOf,
+  leaveOwner,
+  OTHER_ROLE,
+  removeMachines,
+  roleIn,
+  setDiskSize,
+  setMemory,
+  setRole,
+} from '../draft/machines.ts';
+import { nameColumn, rename, takeName } from '../draft/names.ts';
+import type { Column, CellRefusal, Table } from '../draft/table.ts';
+import { type Workspace } from '../draft/workspace.ts';
+import { protectionRows } from './protection.ts';
+
+const name = nameColumn<ScenarioVm>(
+  'vm',
+  {
+    title: 'Name',
+    width: 110,
+    headings: '(vm|machine|server|computer|guest)(name)?|virtualmachines?|hostname|maschine|rechner',
+  },
+  (vm, before, workspace) => {
+    const server = workspace.scenario.servers?.find((it) => it.vm === vm.name && it.name === before);
+    if (server) rename(workspace, 'server', server, takeName(workspace, 'server', vm.name));
+    if (isAssumed(vm, 'app')) setRole(workspace, vm, roleIn(vm.name) ?? OTHER_ROLE);
+  },
+);
+
+const ROLE_LABELS: Partial<Record<AppKey, string>> = {
+  'domain-controller': 'Domain controller',
+  'line-of-business': 'Business application',
+  'web-aspnet': 'Web server',
+};
+
+const roleLabel = (app: AppKey, guest: GuestKey): string => ROLE_LABELS[app] ?? appLabel({ app, guest });
+
+const role: Column<ScenarioVm> = {
+  id: 'app',
+  title: 'Role',
+  kind: 'choice',
+  width: 170,
+  headings: 'application|app|function|purpose|use|type|rolle|funktion|zweck',
+  field: (vm, workspace) => {
+    const choices = () =>
+      (Object.keys(APPS) as AppKey[]).map((app) => [app, roleLabel(app, vm.guest)] as const);
+    const choice = choiceField(
+      roleLabel(vm.app, vm.guest),
+      choices,
+      (app) => setRole(workspace, vm, app),
+      roleIn,
+    );
+    const field = marked(vm, 'app', { ...choice, app: vm.app });
+    // A pasted list names its applications freely. One that we do not know leaves the role assumed, and is no mistake.
+    return {
+      ...field,
+      write: (text, style) => (style.isPasted ? void field.write!(text, style) : field.write!(text, style)),
+    };
+  },
+};
+
+const largestHostMB = ({ scenario }: Workspace): number =>
+  Math.max(...scenario.hosts.map(({ ramMB }) => ramMB));
+
+const checkMemory = (workspace: Workspace, ramMB: number): CellRefusal | undefined => {
+  const largestMB = workspace.cached(largestHostMB);
+  if (ramMB <= largestMB) return undefined;
+  const isInMB = ramMB >= 512 * GB && ramMB / GB <= largestMB;
+  const meant = gbText(ramMB / GB);
+  return {
+    reason: `No host has ${gbText(ramMB)} of memory.`,
+    next: `The largest has ${gbText(largestMB)}. ${isInMB ? 'Is this figure in MB?' : 'Give a host more under Sites and hosts.'}`,
+    ...(isInMB && { repair: { label: `Use ${meant}`, text: `${ramMB / GB} MB` } }),
+  };
+};
+
+const memory = numberColumn<ScenarioVm>(
+  'ramMB',
+  gigabytes(32, GB * GB * GB, 512),
+  {
+    title: 'Memory, GB',
+    width: 92,
+    headings: '(v?ram|mem|memory(assigned|startup|size)|arbeitsspeicher|speicher)',
+  },
+  (vm, ramMB, workspace) =>
+    ramMB === vm.ramMB ? undefined : (checkMemory(workspace, ramMB) ?? setMemory(vm, ramMB)),
+);
+
+const DISK = gigabytes(10, LARGEST.diskMB, 20_000);
+
+const disk: Column<ScenarioVm> = {
+  id: 'diskMB',
+  title: 'Disk, GB',
+  kind: 'number',
+  width: 76,
+  amount: DISK,
+  headings: 'disks|disk(size|space)|storage|size|provisioned|hdd|vhdx?|festplatten?|platte',
+  fileFields: ['luns', 'disks'],
+  field: (vm, workspace) =>
+    marked(
+      vm,
+      'diskMB',
+      numberField(diskSizeOf(workspace, vm), DISK, (mb) => setDiskSize(workspace, vm, Math.round(mb))),
+    ),
+};
+
+const hostChoices = ({ scenario }: Workspace) => scenario.hosts.map((it) => [it.name, it.name] as const);
+
+const host: Column<ScenarioVm> = {
+  id: 'on',
+  title: 'Host',
+  kind: 'choice',
+  width: 104,
+  headings: 'node|owner(node)?|vmhost|runson|hypervhost',
+  fileFields: ['preferredOwners', 'possibleOwners'],
+  field: (vm, workspace) =>
+    marked(
+      vm,
+      'on',
+      choiceField(
+        vm.on,
+        () => workspace.cached(hostChoices),
+        (on) => {
+          const owner = workspace.ownerOf(on);
+          if (owner !== workspace.ownerOf(vm.on)) leaveOwner(workspace, vm, owner);
+          workspace.unplaced.delete(vm);
+          vm.on = on;
+        },
+      ),
+    ),
+};
+
+const guestChoices = () =>
+  (Object.keys(GUESTS) as GuestKey[]).map((key) => [key, GUESTS[key].label] as const);
+
+const RARE: Column<ScenarioVm>[] = [
+  numberColumn<ScenarioVm>('vcpus', count(1, LARGEST.vmCpus), {
+    title: 'Processors',
+    width: 84,
+    isRare: true,
+    headings: 'v?cpus?|cores|processorcount|kerne',
+  }),
+  {
+    id: 'guest',
+    title: 'Operating system',
+    kind: 'choice',
+    width: 210,
+    isRare: true,
+    fileFields: ['generation'],
+    field: (vm) =>
+      marked(
+        vm,
+        'guest',
+        choiceField(GUESTS[vm.guest].label, guestChoices, (guest) => void (vm.guest = guest)),
+      ),
+  },
+  {
+    id: 'state',
+    title: 'Running',
+    kind: 'check',
+    width: 68,
+    isRare: true,
+    field: (vm) => checkField(vm.state === 'running', (runs) => void (vm.state = runs ? 'running' : 'off')),
+  },
+];
+
+/** Each row of Protection is a check column. A single one of its kind is named after the kind. */
+const protectionColumns = (workspace: Workspace): Column<ScenarioVm>[] =>
+  protectionRows(workspace).flatMap((row, _, all) => {
+    const { cover, kind } = row;
+    if (!cover) return [];
+    const title = all.filter((it) => it.kind === kind).length > 1 ? row.name : kind.title;
+    return {
+      id: `protection ${row.name}`,
+      title,
+      kind: 'check',
+      width: Math.min(140, 24 + 7 * title.length),
+      headings: kind.headings,
+      fileFields: kind.fileFields,
+      field: (vm: ScenarioVm) => checkField(cover.has(vm), (isOn) => cover.set(vm, isOn)),
+    };
+  });
+
+export const MACHINES: Table<ScenarioVm> = {
+  id: 'machines',
+  title: 'Machines',
+  addLabel: 'Add a machine',
+  subject: 'vm',
+  fileLists: ['vms'],
+  rows: ({ scenario }) => scenario.vms,
+  nameOf: (vm) => vm.name,
+  columns: (workspace) => [name, role, memory, disk, host, ...protectionColumns(workspace), ...RARE],
+  add: (workspace, text) => ({ row: addMachine(workspace, text) }),
+  remove: (workspace, vms) => void removeMachines(workspace, vms),
+  isProposed: (vm) => isAssumed(vm, 'name'),
+};

@@ -1,0 +1,97 @@
+/** The table of the copies that protect the machines. Each kind of copy brings its own rows. */
+import { shortenedCell } from '../../../../lib/tables/sheet.ts';
+import type { ScenarioVm } from '../../../../simulation/domain/scenario.ts';
+import { listed } from '../../../../simulation/domain/text/listed.ts';
+import type { Column, Field, CellRefusal, Table } from '../draft/table.ts';
+import type { Workspace } from '../draft/workspace.ts';
+import { ARRAY_COPIES } from './array-copies.ts';
+import { REPLICAS } from './replicas.ts';
+
+type FieldId = 'name' | 'place' | 'schedule' | 'keep' | 'guard';
+
+export type ProtectionRow = {
+  kind: ProtectionKind;
+  /** Unique among all kinds. Use a getter if a field changes it. */
+  readonly name: string;
+  /** Functions, so that they show the present values. Without `name`, the name cannot be typed over. */
+  fields: Partial<Record<FieldId, () => Field>>;
+  /** Gives Machines a check column. `set` is called for thousands of rows in one edit. */
+  cover?: {
+    has: (vm: ScenarioVm) => boolean;
+    set: (vm: ScenarioVm, isOn: boolean) => CellRefusal | undefined;
+  };
+  remove: () => void;
+};
+
+export type ProtectionKind = {
+  title: string;
+  /** For its check column: other headings in a pasted table, and the fields of a machine whose problems it shows. */
+  headings?: string;
+  fileFields?: readonly string[];
+  rows: (workspace: Workspace) => ProtectionRow[];
+  /** The texts that the last row suggests. */
+  suggest: (workspace: Workspace) => string[];
+  /** Returns null if the text does not ask for this kind. */
+  add: (workspace: Workspace, text: string) => ProtectionRow | null;
+};
+
+/** The first kind that takes a new row's text gets it. */
+const PROTECTION_KINDS: readonly ProtectionKind[] = [REPLICAS, ARRAY_COPIES];
+
+export const protectionRows = (workspace: Workspace): ProtectionRow[] =>
+  PROTECTION_KINDS.flatMap((kind) => kind.rows(workspace));
+
+const column = (id: FieldId, title: string, kind: Column['kind'], width: number): Column<ProtectionRow> => ({
+  id,
+  title,
+  kind,
+  width,
+  field: (row) => row.fields[id]?.() ?? (id === 'name' ? { text: row.name } : null),
+});
+
+const machines: Column<ProtectionRow> = {
+  id: 'machines',
+  title: 'Machines',
+  kind: 'number',
+  width: 76,
+  field: ({ cover }, { scenario: { vms } }) =>
+    cover ? { text: `${vms.filter(cover.has).length} of ${vms.length}` } : null,
+};
+
+const COLUMNS = [
+  column('name', 'Copy', 'name', 170),
+  column('place', 'Place', 'choice', 120),
+  column('schedule', 'Schedule', 'text', 130),
+  column('keep', 'Points kept', 'number', 64),
+  column('guard', 'Offline or locked', 'choice', 90),
+  machines,
+];
+
+const suggestions = (workspace: Workspace): string[] =>
+  PROTECTION_KINDS.flatMap((it) => it.suggest(workspace));
+
+export const PROTECTION: Table<ProtectionRow> = {
+  id: 'protection',
+  title: 'Protection',
+  addLabel: 'Add a copy',
+  rows: protectionRows,
+  nameOf: (row) => row.name,
+  columns: () => COLUMNS,
+  suggestNew: suggestions,
+  add: (workspace, text) => {
+    for (const kind of PROTECTION_KINDS) {
+      const row = kind.add(workspace, text);
+      if (row) return { row };
+    }
+    const offered = suggestions(workspace);
+    return {
+      reason: `“${shortenedCell(text)}” names no place for a copy.`,
+      next:
+        offered.length > 0
+          ? `Choose ${listed(offered)}.`
+          : 'First add a host outside the cluster under Sites and hosts.',
+      ...(offered.length > 0 && { repair: { label: `Use ${offered[0]}`, text: offered[0] } }),
+    };
+  },
+  remove: (_, rows) => void rows.forEach((row) => row.remove()),
+};

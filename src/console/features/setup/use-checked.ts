@@ -1,0 +1,17 @@
+/** Checks the draft after the entry has been drawn, and remembers the last state that could be built. */
+import { useDeferredValue, useMemo, useState } from 'react';
+import type { Scenario } from '../../../simulation/domain/scenario.ts';
+import { check, savedTextOf } from './draft/problems.ts';
+import { TABLES } from './tables/sections.ts';
+
+export const useChecked = (first: Scenario, scenario: Scenario) => {
+  const settled = useDeferredValue(scenario);
+  const checked = useMemo(() => check(settled, TABLES), [settled]);
+  const [lastValid, setLastValid] = useState(checked.valid ?? settled);
+  if (checked.valid && checked.valid !== lastValid) setLastValid(checked.valid);
+  return {
+    ...checked,
+    isChecking: settled !== scenario,
+    validText: useMemo(() => savedTextOf(first, lastValid), [first, lastValid]),
+  };
+};

@@ -7,6 +7,9 @@ import type { Watch } from '../../../lib/watch.ts';
 /** A failure of one host, array or site, by its name. null: the attack, or the fire in a datacenter without sites. */
 export type Strike = { failure: FailureKind; subject: string | null };
 
+export const isSameStrike = (a: Strike, b: Strike): boolean =>
+  a.failure === b.failure && a.subject === b.subject;
+
 /** null: anything is allowed. */
 export type Allowed = { downtimeMs: SimMs | null; lostWorkMs: SimMs | null };
 
@@ -72,6 +75,8 @@ export type PlayedStep = {
   toMs: SimMs;
   /** Its length is an assumption, not a result. */
   isAssumed: boolean;
+  /** The figure that decides its length. */
+  assumption: Assumption | null;
   machines: string[];
   /** The services that are back with its end. */
   services: string[];
@@ -86,15 +91,16 @@ export type Play = {
   steps: PlayedStep[];
   /** The machines that hold work, and of which no copy survives. */
   withoutCopy: string[];
-  /** By the name of each row of `copies`. */
+  /** By the `key` of each row of `copies`. */
   fates: Record<string, CopyFate>;
 };
 
-/** `worst` is the strike that its heading opens. Without any, nothing of this kind can hit a service. */
+/** `worst` is the strike that its heading opens. It is null, and there are no cells, if there is no service. */
 export type Column = { failure: FailureKind; worst: Strike | null; plays: Play[]; cells: Cell[] };
 
 /** A backup store, or the replicas or array copies in one place. */
 export type CopyRow = {
+  key: string;
   kind: 'store' | 'replicas' | 'arrayCopy';
   name: string;
   place: string;
@@ -107,7 +113,7 @@ export type PurchaseKind =
   | 'cloud'
   | 'immutableServer'
   | 'rotatedDisks'
-  | 'moveStore'
+  | 'secondNas'
   | 'replicas'
   | 'leaveDomain';
 

@@ -1,0 +1,56 @@
+/** Says why a service takes as long as it does, or does not come back. */
+import { listed } from '../../../simulation/domain/text/listed.ts';
+import { playOf } from './copies.ts';
+import type { Cell, Continuity, Play, Strike, Wait } from './table.ts';
+import { FAILURE_PHRASES, spanText } from './text.ts';
+
+export const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+
+export const playIn = ({ columns }: Continuity, strike: Strike): Play =>
+  playOf(columns[strike.failure]!, strike)!;
+
+/** For one or two failures that leave machines without a copy. */
+export const noCopyCause = (table: Continuity, strikes: readonly Strike[]): string => {
+  const stores = table.copies.filter(({ kind }) => kind === 'store');
+  if (stores.length === 0) return 'There is no backup.';
+  const plays = strikes.map((strike) => playIn(table, strike));
+  const isGone = (key: string) => plays.every(({ fates }) => ['destroyed', 'encrypted'].includes(fates[key]));
+  if (stores.every(({ key }) => isGone(key))) {
+    const destroys =
+      strikes.length > 1 ? 'Both destroy' : `${capitalized(FAILURE_PHRASES[strikes[0].failure])} destroys`;
+    return `${destroys} the only backups, in ${listed(stores.map(({ name }) => name))}.`;
+  }
+  if (strikes.length > 1) return noCopyCause(table, strikes.slice(0, 1));
+  return `After ${FAILURE_PHRASES[strikes[0].failure]}, no copy of ${listed(plays[0].withoutCopy)} is left.`;
+};
+
+const lengthOf = ({ steps }: Play, kind: Play['steps'][number]['kind']): string => {
+  const step = steps.find((it) => it.kind === kind);
+  return step ? `, which takes about ${spanText(step.toMs - step.fromMs)}` : '';
+};
+
+const machinesFor = ({ steps }: Play, { service }: Cell): string =>
+  listed(steps.find(({ services }) => services.includes(service))?.machines ?? []) || 'its machines';
+
+/** Each completes "… waits ". */
+const WAITS: Record<Exclude<Wait, 'nothing' | 'noCopy'>, (play: Play, cell: Cell) => string> = {
+  restart: (play, cell) => `for ${machinesFor(play, cell)} to restart`,
+  failover: () => 'for the decision to fail over, and for the start of the copies',
+  hardware: (play) =>
+    play.strike.failure === 'host'
+      ? `for the repair of ${play.strike.subject}${lengthOf(play, 'repair')}`
+      : `for new hardware${lengthOf(play, 'replace')}`,
+  containment: (play) => `for the attack to be contained${lengthOf(play, 'contain')}`,
+  restore: (play, cell) => `for the restore of ${machinesFor(play, cell)}, after all that comes before`,
+  installation: (play, cell) => `for ${machinesFor(play, cell)} to be installed anew, for lack of a copy`,
+  staysDown: () => 'for a repair that the recovery plan does not find',
+};
+
+export const causeOf = (table: Continuity, cell: Cell): string => {
+  const { service, waitsFor, strike, misses, lostWorkMs } = cell;
+  if (waitsFor === 'noCopy') return noCopyCause(table, [strike]);
+  if (misses.lostWork && !misses.downtime)
+    return `The newest copy that survives can be ${spanText(lostWorkMs!)} old.`;
+  if (waitsFor === 'nothing') return `${service} keeps running.`;
+  return `${service} waits ${WAITS[waitsFor](playIn(table, strike), cell)}.`;
+};

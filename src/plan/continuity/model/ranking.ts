@@ -1,0 +1,58 @@
+/** Compares the table before and after a purchase, and says which purchase comes first. No probabilities are used. */
+import { same } from '../../../lib/same.ts';
+import { sumOf } from '../../../lib/format/numbers.ts';
+import type { SimMs } from '../../../simulation/domain/units.ts';
+import { cellsIn, harmMs, isMiss, SEVERITY, weightOf } from './judge.ts';
+import type { Continuity, Purchase, ServiceRow } from './table.ts';
+import { cellText } from './text.ts';
+
+type Change = Purchase['changes'][number];
+type Table = Pick<Continuity, 'columns'>;
+
+/** A target that is still missed must come closer by this share, or the purchase is not worth proposing. */
+const MIN_GAIN = 0.1;
+
+const isShorter = (before: SimMs | null, after: SimMs | null): boolean =>
+  after !== null && after < (1 - MIN_GAIN) * (before ?? Infinity);
+
+const helps = ({ before, after }: Change): boolean =>
+  SEVERITY[after.verdict] < SEVERITY[before.verdict] ||
+  (before.verdict === 'missed' &&
+    (((before.misses.downtime || before.downtimeMs === null) &&
+      isShorter(before.downtimeMs, after.downtimeMs)) ||
+      (before.misses.lostWork && isShorter(before.lostWorkMs, after.lostWorkMs))));
+
+const regains = ({ before, after }: Change): boolean =>
+  before.verdict === 'noCopy' && after.verdict !== 'noCopy';
+
+export type Merit = { changes: Change[]; regained: number; saved: number };
+
+/** Returns null if the purchase helps no missed cell, or gives any cell a worse verdict. */
+export const meritOf = (rows: readonly ServiceRow[], before: Table, after: Table): Merit | null => {
+  const rowOf = new Map(rows.map((row) => [row.name, row]));
+  const later = cellsIn(after);
+  const changes = cellsIn(before)
+    .map((cell, i) => ({ before: cell, after: later[i] }))
+    .filter((it) => {
+      const row = rowOf.get(it.before.service)!;
+      return (
+        it.before.verdict !== it.after.verdict || !same(cellText(it.before, row), cellText(it.after, row))
+      );
+    });
+  if (!changes.some(helps) || changes.some((it) => SEVERITY[it.after.verdict] > SEVERITY[it.before.verdict]))
+    return null;
+  const savedBy = (it: Change) =>
+    isMiss(it.before) ? (harmMs(it.before) - harmMs(it.after)) * weightOf(rowOf.get(it.before.service)!) : 0;
+  const rankOf = (it: Change) => Number(regains(it)) + Number(helps(it));
+  return {
+    changes: changes.sort((a, b) => rankOf(b) - rankOf(a) || savedBy(b) - savedBy(a)),
+    regained: changes.filter(regains).length,
+    saved: sumOf(changes, savedBy),
+  };
+};
+
+type Priced = Merit & { price: number };
+
+/** By the cells that regain a way back, then by the cost of downtime and lost work that is saved for the price. */
+export const betterPurchaseFirst = (a: Priced, b: Priced): number =>
+  b.regained - a.regained || b.saved * a.price - a.saved * b.price;

@@ -1,0 +1,123 @@
+/** The runbook of one failure: the steps that were played, with the user's own steps, owners and phone numbers. */
+import { contactOf } from '../../../simulation/domain/runbook/edits.ts';
+import {
+  EMPTY_RUNBOOK,
+  type Contact,
+  type OwnRunbook,
+  type StepRole,
+} from '../../../simulation/domain/runbook/runbook.ts';
+import { nameKey } from '../../../simulation/domain/names.ts';
+import { counted } from '../../../simulation/domain/text/listed.ts';
+import { MINUTE, type SimMs } from '../../../simulation/domain/units.ts';
+import { causeOf, playIn } from './cause.ts';
+import { strandedText, type Headline } from './headline.ts';
+import { cellsOfPlay, isMiss, worstFirst } from './judge.ts';
+import { foldedSteps } from './step-text.ts';
+import { isSameStrike, type Cell, type Continuity, type Play, type Purchase, type Strike } from './table.ts';
+import { ATTACK_CAVEAT, downtimeText, FAILURE_PHRASES, RESTORE_CAVEAT, strikeTitle } from './text.ts';
+
+/** Times count from the failure. */
+export type RunbookStep = {
+  text: string;
+  fromMs: SimMs;
+  toMs: SimMs;
+  isAssumed: boolean;
+  /** The index of an own step; null for a simulated one. */
+  own: number | null;
+  /** Who takes a simulated step. A step without `own` and `role` needs no person. */
+  role: StepRole | null;
+  owner: string | null;
+  phone: string | null;
+  /** The services that are back with its end. */
+  returns: Cell[];
+};
+
+export type Runbook = Headline & {
+  strike: Strike;
+  title: string;
+  steps: RunbookStep[];
+  endMs: SimMs;
+  withoutCopy: string[];
+  /** The services that do not come back, and the first purchase that changes that. */
+  stranded: Cell[];
+  helps: Purchase | null;
+  caveat: string | null;
+  notes: string | null;
+  /** The contacts that take no step of this runbook. */
+  otherNumbers: Contact[];
+};
+
+type Unowned = Omit<RunbookStep, 'owner' | 'phone'>;
+
+/** Own steps begin when the failure is noticed. Blocking ones follow each other, and so do those after the recovery. */
+const ownStepsOf = ({ strike, steps }: Play, runbook: OwnRunbook): Unowned[] => {
+  const noticedMs = steps.find(({ kind }) => kind === 'notice')?.toMs ?? 0;
+  const next = { blocking: noticedMs, last: Math.max(noticedMs, ...steps.map(({ toMs }) => toMs)) };
+  return runbook.steps.flatMap(({ text, failures, minutes, timing }, own) => {
+    if (!failures.includes(strike.failure)) return [];
+    // A step that runs alongside begins after the blocking steps that are listed before it.
+    const fromMs = next[timing === 'last' ? 'last' : 'blocking'];
+    const toMs = fromMs + minutes * MINUTE;
+    if (timing !== 'alongside') next[timing] = toMs;
+    return { text, fromMs, toMs, isAssumed: false, own, role: null, returns: [] };
+  });
+};
+
+const summaryOf = (table: Continuity, { failure }: Strike, cells: Cell[], stranded: Cell[]): Headline => {
+  const after = `After ${FAILURE_PHRASES[failure]}`;
+  const [worst] = (stranded.length > 0 ? stranded : cells).toSorted(worstFirst);
+  const cause = causeOf(table, worst);
+  if (stranded.length > 0) return { headline: `${after}, ${strandedText(cells, stranded)}.`, cause };
+  const inTime = cells.filter(({ misses }) => !misses.downtime);
+  const counts = inTime.some(({ downtimeMs }) => downtimeMs) && inTime.length < cells.length ? inTime : cells;
+  const [slowest] = counts.toSorted((a, b) => b.downtimeMs! - a.downtimeMs!);
+  if (slowest.downtimeMs === 0) return { headline: `${after}, every service keeps running.`, cause: '' };
+  const who =
+    counts.length === cells.length
+      ? 'every service is'
+      : `${counts.length} of ${counted(cells.length, 'service')} ${counts.length === 1 ? 'is' : 'are'}`;
+  return { headline: `${after}, ${who} back within ${downtimeText(slowest, 'about ')}.`, cause };
+};
+
+const caveatOf = ({ strike, steps }: Play): string | null => {
+  if (strike.failure === 'ransomware') return ATTACK_CAVEAT;
+  return steps.some(({ kind }) => kind === 'restore') ? RESTORE_CAVEAT : null;
+};
+
+/** The strike must be one that its column has played. */
+export const runbookOf = (table: Continuity, strike: Strike, own: OwnRunbook = EMPTY_RUNBOOK): Runbook => {
+  const play = playIn(table, strike);
+  const cells = cellsOfPlay(table.services, play);
+  const simulated = foldedSteps(play.steps).map(
+    ({ text, fromMs, toMs, isAssumed, role, services }): Unowned => {
+      const returns = cells.filter(({ service }) => services.includes(service));
+      return { text, fromMs, toMs, isAssumed, own: null, role, returns };
+    },
+  );
+  const steps = [...ownStepsOf(play, own), ...simulated]
+    .sort((a, b) => a.fromMs - b.fromMs)
+    .map((step) => {
+      const { name = null, phone = null } = contactOf(own, step) ?? {};
+      return { ...step, owner: name, phone };
+    });
+  const owners = new Set(steps.flatMap(({ owner }) => (owner === null ? [] : nameKey(owner))));
+  const stranded = cells.filter((it) => it.downtimeMs === null || it.verdict === 'noCopy');
+  const isRescue = ({ before, after }: Purchase['changes'][number]) =>
+    isSameStrike(before.strike, strike) &&
+    isMiss(before) &&
+    before.downtimeMs === null &&
+    after.downtimeMs !== null;
+  return {
+    ...summaryOf(table, strike, cells, stranded),
+    strike,
+    title: strikeTitle(strike),
+    steps,
+    endMs: Math.max(0, ...steps.map(({ toMs }) => toMs)),
+    withoutCopy: play.withoutCopy,
+    stranded,
+    helps: table.purchases.find(({ changes }) => changes.some(isRescue)) ?? null,
+    caveat: caveatOf(play),
+    notes: own.notes ?? null,
+    otherNumbers: own.contacts.filter(({ name, phone }) => phone && !owners.has(nameKey(name))),
+  };
+};

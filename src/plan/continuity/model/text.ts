@@ -1,0 +1,82 @@
+/** The words of the table, for the screen, the paper, the talk and the command line. */
+import { FAILURE_KINDS, type FailureKind } from '../../../simulation/domain/runbook/runbook.ts';
+import { MINUTE, type SimMs } from '../../../simulation/domain/units.ts';
+import { roundedTimeText, targetText } from '../../cost/model/cell-text.ts';
+import { isSameStrike, type Cell, type Column, type ServiceRow, type Strike, type Wait } from './table.ts';
+
+export const spanText = roundedTimeText;
+
+/** For the middle of a sentence: `after ${…}`. */
+export const FAILURE_PHRASES: Record<FailureKind, string> = {
+  host: 'a host failure',
+  array: 'losing the storage',
+  site: 'a fire',
+  ransomware: 'ransomware',
+};
+
+const TITLES: Record<FailureKind, string> = {
+  host: 'A host fails',
+  array: 'Storage is destroyed',
+  site: 'Fire',
+  ransomware: 'Ransomware',
+};
+
+export const strikeTitle = ({ failure, subject }: Strike): string => {
+  if (subject === null) return TITLES[failure];
+  return failure === 'site'
+    ? `Fire in ${subject}`
+    : `${subject} ${failure === 'host' ? 'fails' : 'is destroyed'}`;
+};
+
+/** Names the array or site only if every cell is about it. */
+export const columnTitle = (column: Column | FailureKind): string => {
+  if (typeof column === 'string') return TITLES[column];
+  const { failure, worst, cells } = column;
+  const isOfOne = worst !== null && cells.every(({ strike }) => isSameStrike(strike, worst));
+  return isOfOne && failure !== 'host' ? strikeTitle(worst) : TITLES[failure];
+};
+
+const ASSUMED_WAITS: ReadonlySet<Wait> = new Set(['hardware', 'containment', 'installation']);
+
+/** A time that is mostly an assumption begins with `about`. */
+export const downtimeText = ({ downtimeMs, waitsFor }: Cell, about = '~'): string => {
+  if (downtimeMs === null) return 'never';
+  return (ASSUMED_WAITS.has(waitsFor) ? about : '') + spanText(downtimeMs);
+};
+
+const lossText = (cell: Cell, row: ServiceRow): string | null => {
+  const { lostWorkMs, waitsFor } = cell;
+  if (lostWorkMs === null) return 'loses all';
+  if (lostWorkMs > 0) return `loses ${spanText(lostWorkMs)}`;
+  return waitsFor === 'restart' && row.allowed[cell.failure].lostWorkMs !== null
+    ? 'loses unsaved work'
+    : null;
+};
+
+export const cellText = (cell: Cell, row: ServiceRow): { time: string; loss: string | null } => {
+  const loss = lossText(cell, row);
+  if (cell.verdict === 'noCopy') return { time: 'No copy', loss };
+  if (cell.downtimeMs === null) return { time: 'Stays down', loss };
+  return { time: cell.downtimeMs === 0 ? 'No downtime' : downtimeText(cell), loss };
+};
+
+export const limitText = (ms: SimMs): string => (ms === 0 ? '0 min' : targetText(ms / MINUTE));
+
+/** The targets of Cost differ between failures, so they are shown as a range. */
+export const allowedText = ({ allowed }: ServiceRow): { time: string; loss: string | null } => {
+  const all = FAILURE_KINDS.map((failure) => allowed[failure]);
+  const limits = new Set(all.map((it) => it.downtimeMs ?? Infinity));
+  const ends = new Set([Math.min(...limits), Math.max(...limits)]);
+  const time = Array.from(ends, (ms) => (ms < Infinity ? limitText(ms) : 'any')).join(' to ');
+  const [lostWorkMs] = all.flatMap((it) => it.lostWorkMs ?? []);
+  return {
+    time: time === 'any' ? 'Any' : time,
+    loss: lostWorkMs === undefined ? null : `loses ${limitText(lostWorkMs)}`,
+  };
+};
+
+export const ATTACK_CAVEAT =
+  'These times are for the servers only. With PCs and the investigation, real recoveries often take weeks.';
+
+/** Restores are played as copies, which takes longest. */
+export const RESTORE_CAVEAT = 'Running a machine straight from a backup on disk could bring it back sooner.';

@@ -17,6 +17,7 @@ function DraftMap({ subject }: { subject: DraftSubject | undefined }) {
   return (
     <SmallMap
       showsControllers={false}
+      isAtRest
       selected={selected}
       service={subject?.kind === 'service' ? subject.name : undefined}
     />

@@ -2,12 +2,18 @@
 import { namingFields } from '../domain/actions.ts';
 import { shareServerOf } from '../domain/clusters/witness-share.ts';
 import { faultFields, isTarget, type FaultKind } from '../domain/faults.ts';
+import { testName } from '../domain/replica/job-names.ts';
 import type { Scenario, TimedAction } from '../domain/scenario.ts';
 
 /** The new name of each object that changes, or null if it is removed. */
 export type NameChanges = ReadonlyMap<string, string | null>;
 
 type Changed = (name: string) => string | null;
+
+const changedBy =
+  (changes: NameChanges): Changed =>
+  (name) =>
+    changes.has(name) ? (changes.get(name) ?? null) : name;
 
 /**
  * Updates the names under these keys. A list loses a removed name, and a single name is left out. Returns false if the
@@ -112,8 +118,11 @@ const IN_DESIGN = {
     inEach(scenario.vms, ['on', 'preferredOwners', 'possibleOwners'], changed);
     inEach(scenario.hostGroups, ['hosts'], changed);
     inOwnSettings(scenario, changed);
-    inVolumes(scenario, changed);
-    inReplicas(scenario, changed);
+    // Where a cluster or a host can stand, a name that both have means the cluster.
+    const asOwner: Changed = (name) =>
+      scenario.clusters.some((it) => it.name === name) ? name : changed(name);
+    inVolumes(scenario, asOwner);
+    inReplicas(scenario, asOwner);
     inShares(scenario, changed);
   },
   cluster: (scenario, changed) => {
@@ -220,6 +229,17 @@ const inAction = (action: TimedAction, kind: NamedKind, changed: Changed): boole
   );
 };
 
+/** Actions can name the test copy of a virtual machine, and the item of the library that it has become. */
+const inDerivedNames = ({ orders, expect, library = [] }: Scenario, changes: NameChanges): void => {
+  const tests = new Map(Array.from(changes, ([from, to]) => [testName(from), to && testName(to)]));
+  const ofTest = changedBy(tests);
+  keepWhole(orders, (action) => inAction(action, 'vm', ofTest));
+  keepWhole(expect, (it) => follow(it, ['vm'], ofTest));
+  const ofItem: Changed = (name) =>
+    library.some((it) => it.name === name) ? name : changedBy(changes)(name);
+  keepWhole(orders, (action) => follow(action, ['libraryItem'], ofItem));
+};
+
 const inTimedEntries = ({ orders, randomFaults, expect }: Scenario, kind: NamedKind, changed: Changed) => {
   keepWhole(orders, (action) => inAction(action, kind, changed));
   keepWhole(randomFaults, (plan) => {
@@ -251,8 +271,9 @@ const inFindings = ({ assumptions, evidence, applied = [] }: Scenario, kind: Nam
  * actions, expectations and findings about a removed object go with it. A virtual machine loses `on` with its host.
  */
 export const followNames = (scenario: Scenario, kind: NamedKind, changes: NameChanges): void => {
-  const changed: Changed = (name) => (changes.has(name) ? (changes.get(name) ?? null) : name);
+  const changed = changedBy(changes);
   IN_DESIGN[kind](scenario, changed);
   inTimedEntries(scenario, kind, changed);
+  if (kind === 'vm') inDerivedNames(scenario, changes);
   inFindings(scenario, kind, changed);
 };

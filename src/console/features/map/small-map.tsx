@@ -40,12 +40,14 @@ function Small({
   showsControllers,
   pane,
   service,
+  isAtRest,
 }: {
   frames: readonly MapFrame[];
   added: readonly string[];
   showsControllers: boolean;
   pane: Pane;
   service: string | undefined;
+  isAtRest: boolean;
 }) {
   const services = useStableValue(useDatacenter(({ impact }) => impact?.work.services));
   const shown = [...added, ...(showsControllers ? frames.flatMap(chosenControllers) : [])];
@@ -68,9 +70,9 @@ function Small({
         ? pictureLayoutOf(structures.wired, size, WITH_WIRES)
         : null;
     // Waiting work piles up beside a machine, and would leave a narrow host no room for its name.
-    const isRoomy = wired !== null && hostBoxesIn(wired).every(({ w }) => w >= FULL.minHost);
+    const isRoomy = wired !== null && (isAtRest || hostBoxesIn(wired).every(({ w }) => w >= FULL.minHost));
     return { isRoomy, layout: isRoomy ? wired : pictureLayoutOf(structures.plain, size, SMALL) };
-  }, [structures, pane]);
+  }, [structures, pane, isAtRest]);
   return (
     <LivePicture
       scene={layouts.isRoomy ? whole : plain}
@@ -89,12 +91,15 @@ export function SmallMap({
   showsControllers = true,
   selected,
   service,
+  isAtRest = false,
 }: {
   original?: Tables;
   showsControllers?: boolean;
   /** The id of an object, or the name of a service, that is drawn as selected. */
   selected?: string | undefined;
   service?: string | undefined;
+  /** Nothing fails in this picture, so no work piles up. */
+  isAtRest?: boolean;
 }) {
   const pointing = useContext(PointingContext);
   const added = useDerived(
@@ -109,7 +114,7 @@ export function SmallMap({
         <PointingContext value={{ ...pointing, ...(selected && { selected }), added, isStill: true }}>
           {pane && topology.heat && <HeatMap frames={topology.frames} measure={pane.measure} work={null} />}
           {pane && framed.length > 0 && (
-            <Small frames={framed} {...{ added, showsControllers, pane, service }} />
+            <Small frames={framed} {...{ added, showsControllers, pane, service, isAtRest }} />
           )}
         </PointingContext>
       </div>

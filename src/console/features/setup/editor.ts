@@ -40,9 +40,17 @@ export type Editor = StoreApi<EditorState>;
 const MAX_STEPS = 100;
 
 /** Where Setup opens: at a row of the section's main table by its name, or with an empty name at the row that adds. */
-export type SetupStart = { section?: SectionId; row?: string };
+export type SetupStart = {
+  section?: SectionId;
+  row?: string;
+  /** Returns the setup with a change that Setup then shows as entered, unsaved, and as one step of Undo. */
+  propose?: (setup: Scenario) => Scenario;
+};
 
-export const createEditor = (scenario: Scenario, { section = 'company', row }: SetupStart): Editor => {
+export const createEditor = (
+  scenario: Scenario,
+  { section = 'company', row, propose }: SetupStart,
+): Editor => {
   const editor = createStore<EditorState>(() => ({
     draft: { scenario, refused: [] },
     file: null,
@@ -57,6 +65,7 @@ export const createEditor = (scenario: Scenario, { section = 'company', row }: S
     showsAll: false,
     note: '',
   }));
+  if (propose) replaceDraft(editor, { scenario: propose(scenario), refused: [] }, 'proposal');
   if (row === undefined) enterSection(editor, section);
   else goToCell(editor, { table: sectionWith(section).main, row, column: 'name' });
   return editor;

@@ -15,6 +15,9 @@ export const checkReplicas = (
   const endOf = (host: string): End | undefined =>
     clusters.find(({ nodes }) => nodes.includes(host)) ?? ends.get(host);
   const luns = new Map(arrays.flatMap((it) => it.luns).map((it) => [it.name, it]));
+  const siteOf = new Map(arrays.flatMap((array) => array.luns.map(({ name }) => [name, array.site])));
+  const isOutOfReach = (lun: string, end: End): boolean =>
+    'nodes' in end && !hosts.some(({ name, site }) => site === siteOf.get(lun) && end.nodes.includes(name));
   const checkLun = (lun: string, end: End, path: FieldPath): void => {
     if (!checkKnown(lun, luns, 'LUN', path, report)) return;
     if (vms.some((vm) => vm.luns.includes(lun) && endOf(vm.on) !== end))
@@ -24,6 +27,12 @@ export const checkReplicas = (
         path,
         `${lun} cannot hold the replicas of ${end.name}.`,
         'Name a shared volume for a cluster, and a plain LUN for a single host.',
+      );
+    else if (isOutOfReach(lun, end))
+      report(
+        path,
+        `No node of ${end.name} is in the site of ${lun}.`,
+        'Name a volume in the site of a node.',
       );
   };
   const checkEnd = (end: End, path: FieldPath): void => {

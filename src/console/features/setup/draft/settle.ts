@@ -5,11 +5,25 @@ import { followRoles } from './directory.ts';
 import { fitVolumes, volumeNeeds } from './fit-volumes.ts';
 import { place } from './placement.ts';
 import { giveVolumes, volumeKindOf, volumePicker, type VolumeKind } from './storage.ts';
-import { isCluster, mainOwner, ownersIn, Workspace, type Owner } from './workspace.ts';
+import { hostsOf, isCluster, mainOwner, ownersIn, Workspace, type Owner } from './workspace.ts';
 
 const ownerOfMachine = (workspace: Workspace, owners: ReadonlySet<Owner>, vm: ScenarioVm): Owner => {
   const wanted = workspace.unplaced.has(vm) ? workspace.unplaced.get(vm) : workspace.ownerOf(vm.on);
   return wanted && owners.has(wanted) ? wanted : workspace.cached(mainOwner);
+};
+
+/** After a host or its storage has changed its site, the replicas get a volume that is within reach. */
+const leaveFarVolumes = (workspace: Workspace): void => {
+  const { arrays, vms } = workspace.scenario;
+  const sites = new Map(arrays.flatMap(({ luns, site }) => luns.map(({ name }) => [name, site])));
+  for (const owner of ownersIn(workspace).filter(({ replicaServer }) => replicaServer)) {
+    const near = new Set(hostsOf(workspace, owner).map(({ site }) => site));
+    for (const it of [
+      owner.replicaServer!,
+      ...vms.flatMap(({ replica }) => (replica?.to === owner.name ? replica : [])),
+    ])
+      if (it.lun && !near.has(sites.get(it.lun))) delete it.lun;
+  }
 };
 
 const storeReplicas = (workspace: Workspace, owner: Owner, needs: Map<string, number>): void => {
@@ -31,6 +45,8 @@ const kindFor = (workspace: Workspace, earlier: Workspace, owner: Owner): Volume
 export const settle = (workspace: Workspace, before: Scenario): void => {
   const earlier = new Workspace(before);
   followRoles(workspace);
+  workspace.invalidate();
+  leaveFarVolumes(workspace);
   workspace.invalidate();
   const owners = new Set(ownersIn(workspace));
   const machines = Map.groupBy(workspace.scenario.vms, (vm) => ownerOfMachine(workspace, owners, vm));

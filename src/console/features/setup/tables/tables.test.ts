@@ -175,6 +175,18 @@ describe('a design that New datacenter does not offer', () => {
     expect(ports('Flash, iSCSI')).toEqual(Array(3).fill('iscsi-25g 2'));
   });
 
+  it('given a cluster with replicas, when its storage moves to another site, then they stay within its reach', () => {
+    const { saved } = new Entering(proposed({ secondSite: 'replicaCluster' }))
+      .type(CLUSTERS, 'HVCLUSTER02', { Quorum: 'cloud' })
+      .type(STORAGE, 'FLASH01-B', { Site: 'Site A' });
+    const array = saved.arrays.find(({ luns }) =>
+      luns.some(({ name }) => name === saved.vms[0].replica!.lun),
+    );
+    expect(array!.site).toBe('Site B');
+    for (const it of saved.arrays) it.site = 'Site A';
+    expect(new Entering(saved).problems[0]).toContain('No node of HVCLUSTER02 is in the site of');
+  });
+
   it('given two sites, when the copy gets a time, then it is scheduled', () => {
     const { saved } = new Entering(proposed({ secondSite: 'synchronous' })).type(
       PROTECTION,

@@ -28,6 +28,13 @@ const ofReplica = (path: string, ...steps: Before[]) => ({
 const [off, removed] = [did('turn-off'), did('replica/remove')];
 const failedOver = [...off, ...did('replica/failover')];
 
+const HOUR_MS = 3_600_000;
+const wholesaler = new URL('../../public/datacenters/wholesaler.json', import.meta.url);
+const withStore = opened(JSON.parse(readFileSync(wholesaler, 'utf8')) as object);
+const destroyed: Before = [...withStore, ['POST /faults', { kind: 'arrayDestroyed', array: 'array:1' }, 0]];
+const attacked: Before = [...withStore, ['POST /faults', { kind: 'ransomwareAttack' }, 4 * HOUR_MS]];
+const contained: Before = [...attacked, ['POST /recovery/contain-attack', {}, 72 * HOUR_MS]];
+
 export const DATA_PROTECTION_REQUESTS = {
   replica: { path: `${VM}/replica`, before: withReplica },
   replicaSettings: { path: `${VM}/replica-settings`, before: withReplica },
@@ -85,4 +92,16 @@ export const DATA_PROTECTION_REQUESTS = {
   copies: { path: '/virtual-machines/vm:2/copies' },
   copyThreats: { path: `/copy-threats?action=backUpVm&fields=${encodeURIComponent('{"vm":"vm:2"}')}` },
   restoreVm: { path: '/virtual-machines/vm:1/restore-backup', body: {}, before: lost },
+  addBackupStore: {
+    path: '/backup-stores',
+    body: { name: 'Cloud', protection: 'immutable' },
+    before: withStore,
+  },
+  changeBackupStore: { path: '/backup-stores/store:1/settings', body: { keep: 30 }, before: withStore },
+  removeBackupStore: { path: '/backup-stores/store:1/remove', body: {}, before: withStore },
+  replaceHardware: { path: '/recovery/replace-hardware', body: {}, before: destroyed },
+  restoreMachines: { path: '/recovery/restore-machines', body: { vms: ['vm:2'] }, before: destroyed },
+  installAnew: { path: '/recovery/install-anew', body: { vms: ['vm:2'] }, before: destroyed },
+  containAttack: { path: '/recovery/contain-attack', body: {}, before: attacked },
+  recoverDirectory: { path: '/recovery/recover-directory', body: {}, before: contained },
 };

@@ -26,13 +26,16 @@ import {
   resourceId,
   serverId,
   vmId,
+  disasterId,
+  storeId,
 } from './ids.ts';
-import { activeFaultSchema, jobSchema } from './management.ts';
+import { activeFaultSchema, jobSchema, disasterSchema } from './management.ts';
 import { guestClusterSchema } from './guest-cluster.ts';
 import { libraryItemSchema } from './library.ts';
 import { z } from './schema.ts';
 import { SITE_COLLECTIONS } from './sites.ts';
 import { migrationSchema, vmSchema } from './virtual-machine.ts';
+import { storeSchema } from './backup-stores.ts';
 
 /**
  * Leaves out sets of connected nodes (`components`) and transfers (`flows`): they are internal to the engine, and only
@@ -209,6 +212,24 @@ export const COLLECTIONS: { readonly [K in CollectionKind]: Collection<K> } = {
     id: jobId,
     item: jobSchema,
     fields: ['id', 'kind', 'state', 'vm', 'host', 'target', 'startedAt', 'endedAt'],
+  },
+  stores: {
+    path: '/backup-stores',
+    tag: 'Storage',
+    one: 'store',
+    what: 'backup store',
+    id: storeId,
+    item: storeSchema,
+    fields: ['id', 'name', 'site', 'protection'],
+  },
+  disasters: {
+    path: '/disasters',
+    tag: 'Faults',
+    one: 'disaster',
+    what: 'disaster that has struck',
+    id: disasterId,
+    item: disasterSchema,
+    fields: ['id', 'fault.kind', 'at'],
   },
   faults: {
     path: '/faults',

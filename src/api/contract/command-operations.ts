@@ -47,6 +47,7 @@ const OBJECT_PATHS: Record<Exclude<ObjectKind, 'server'>, readonly [path: string
   resource: ['/resources', 'Clusters'],
   lun: ['/storage/luns', 'Storage'],
   array: ['/arrays', 'Storage'],
+  store: ['/backup-stores', 'Storage'],
   libraryItem: ['/library', 'Library'],
   fault: ['/faults', 'Faults'],
   job: ['/jobs', 'Jobs'],

@@ -6,11 +6,12 @@ import {
   type ReplicationReport,
 } from '../../simulation/domain/array-replication/replication.ts';
 import { fieldSchemasOf } from './fields.ts';
-import { arrayId, flowId, hostId, jobId, lunId, simMs, vmId } from './ids.ts';
+import { arrayId, flowId, hostId, jobId, lunId, simMs, vmId, storeId } from './ids.ts';
 import { operation } from './operation.ts';
 import { z } from './schema.ts';
 import { COPY_ACCESSES, COPY_KINDS, type CopyList } from '../../simulation/domain/backup/copies.ts';
 import { copyFlaws, copyStep } from './copy-loss.ts';
+import { restorePoint, vmLossFields } from './backup-stores.ts';
 
 /** `linkMbits` need not be whole here, because a datacenter file can set a speed such as 1.5 Mbit/s. */
 export const currentReplication = z.object({
@@ -76,6 +77,7 @@ const copyList = z
         backup: z.int().optional(),
         checkpoint: z.string().optional(),
         point: z.int().optional(),
+        store: storeId.optional().meta({ description: 'The store of a scheduled backup' }),
         workLostMs: amount('Work that going back to it would lose now'),
         ...copyFlaws,
         steps: z
@@ -172,9 +174,18 @@ export const backupFields = {
       lun: lunId.nullable().meta({ description: 'LUN that receives the files of a restore' }),
       reservedMB: z.number(),
       backup: z.int().optional().meta({ description: 'Number of the backup that a restore has chosen' }),
+      point: restorePoint.optional().meta({ description: 'The point of a store that a restore has chosen' }),
       workLostMs: simMs.optional().meta({ description: 'The work that a restore loses' }),
     })
     .nullable()
     .meta({ description: 'Backup or restore that is in progress' }),
-  lastRestore: z.object({ at: simMs, workLostMs: simMs, downtimeMs: simMs.nullable() }).nullable(),
+  lastRestore: z
+    .object({
+      at: simMs,
+      workLostMs: simMs,
+      downtimeMs: simMs.nullable(),
+      point: restorePoint.nullable().optional(),
+    })
+    .nullable(),
+  ...vmLossFields,
 };

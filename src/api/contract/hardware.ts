@@ -33,6 +33,7 @@ import { replicationSchema } from './replication.ts';
 import { poolSchema, poolVolumeSchema } from './pools.ts';
 import { replicaServer } from './replicas.ts';
 import { LIVE_REFUSAL_CAUSES } from '../../simulation/domain/hosts/live-refusal.ts';
+import { damage, serverLossFields } from './backup-stores.ts';
 
 const purpose = z.enum(['parent', 'heartbeat', 'storage', 'guest']);
 
@@ -120,6 +121,8 @@ export const hostSchema = entitySchema<Host>()({
     .enum(['running', 'stopped'])
     .meta({ description: 'State of the Virtual Machine Management service' }),
   speedPercent,
+  inDomain: z.literal(false).optional().meta({ description: 'False for a single host outside the domain' }),
+  damage,
   refusesLive: z
     .enum(LIVE_REFUSAL_CAUSES)
     .optional()
@@ -245,7 +248,10 @@ export const arraySchema = entitySchema<StorageArray>()({
   rebuildLeftMs: simMs
     .nullable()
     .meta({ description: 'Remaining time of a rebuild that is paused because the array is off' }),
-  dataLost: z.boolean().meta({ description: 'More disks failed than its RAID level tolerates' }),
+  dataLost: z
+    .boolean()
+    .meta({ description: 'More disks failed than its RAID level tolerates, or a disaster took its data' }),
+  damage,
   bare: z
     .boolean()
     .optional()
@@ -344,6 +350,7 @@ export const serverSchema = entitySchema<Server>()({
   vm: vmId
     .nullable()
     .meta({ description: 'Virtual machine that runs the server; null: a computer outside the datacenter' }),
+  ...serverLossFields,
   reachableAt: simMs.meta({ description: 'Time at which a server outside the datacenter starts to respond' }),
   stopped: serverRoles.meta({ description: 'Services that are stopped' }),
 }).meta({ id: 'Server' });

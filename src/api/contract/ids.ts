@@ -22,6 +22,8 @@ import type {
   SiteId,
   SiteLinkId,
   VmId,
+  DisasterId,
+  StoreId,
 } from '../../simulation/domain/ids.ts';
 import { z } from './schema.ts';
 
@@ -55,6 +57,8 @@ export const migrationId = idOf<MigrationId>('migration', 'a migration');
 export const jobId = idOf<JobId>('job', 'a job');
 export const serverId = idOf<ServerId>('server', 'a domain controller or DNS server');
 export const faultId = idOf<FaultId>('fault', 'an active fault');
+export const storeId = idOf<StoreId>('store', 'a backup store');
+export const disasterId = idOf<DisasterId>('disaster', 'a disaster');
 
 /** The ids of the objects that actions name. */
 export const OBJECT_IDS = {
@@ -71,6 +75,7 @@ export const OBJECT_IDS = {
   array: arrayId,
   libraryItem: libraryItemId,
   server: serverId,
+  store: storeId,
   fault: faultId,
   job: jobId,
 } satisfies Record<ObjectKind, z.ZodType>;

@@ -35,9 +35,13 @@ import {
   siteId,
   siteLinkId,
   vmId,
+  disasterId,
+  storeId,
 } from './ids.ts';
 import { forecastSchema } from './forecast.ts';
 import { entitySchema, whole, z } from './schema.ts';
+import { copyFate, rebuildQueue, recoveryFields } from './backup-stores.ts';
+import type { Disaster } from '../../simulation/domain/backup/disaster.ts';
 
 export const jobSchema = entitySchema<Job>()({
   id: jobId,
@@ -65,6 +69,7 @@ export const jobSchema = entitySchema<Job>()({
   because: eventId,
   migration: migrationId.nullable(),
   proTipId: z.string().nullable().meta({ description: 'The PRO tip for which it was started' }),
+  queue: rebuildQueue,
   forecast: forecastSchema
     .nullable()
     .meta({ description: 'The forecast that was shown before the action was started' }),
@@ -111,7 +116,17 @@ export const activeFaultSchema = entitySchema<ActiveFault>()({
   fault: faultSchema,
   since: simMs,
   because: eventId,
+  ...recoveryFields,
 }).meta({ id: 'Fault' });
+
+export const disasterSchema = entitySchema<Disaster>()({
+  id: disasterId,
+  fault: faultSchema,
+  at: simMs,
+  because: eventId,
+  vms: z.array(vmId).meta({ description: 'The virtual machines that lost their files, or were encrypted' }),
+  copies: z.array(copyFate).meta({ description: 'What became of their copies' }),
+}).meta({ id: 'Disaster' });
 
 const ids = z.object({
   cluster: clusterId.optional(),
@@ -133,6 +148,7 @@ const ids = z.object({
   server: serverId.optional(),
   site: siteId.optional(),
   siteLink: siteLinkId.optional(),
+  store: storeId.optional(),
 });
 
 export const eventSchema = entitySchema<SimEvent>()({

@@ -150,7 +150,7 @@ const diagnosis = z
 const step = z.object({
   at: time('When it is taken'),
   name: described(z.string(), 'The operation of the action'),
-  args: z.record(z.string(), z.union([z.string(), z.number()])),
+  args: z.record(z.string(), z.union([z.string(), z.number(), z.array(z.string())])),
   flags: described(
     z.record(z.string(), z.boolean().nullable()).optional(),
     'Further arguments, which are true, false or null',

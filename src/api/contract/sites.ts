@@ -39,6 +39,7 @@ const siteSchema = entitySchema<
   name: z.string(),
   fileServers: z.array(z.string()).meta({ description: 'Servers of file share witnesses in this site' }),
   down: z.boolean().meta({ description: 'The site is lost: it has no power, and its lines are dead' }),
+  damage: z.literal('destroyed').optional(),
   failover: outcomeSchema
     .extend({ job: jobId })
     .nullable()

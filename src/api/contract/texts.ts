@@ -20,6 +20,12 @@ import {
 import { SHARE_PATTERN, SHARE_RULE } from '../../simulation/domain/clusters/witness-share.ts';
 import { ADDRESS_PATTERN } from '../../simulation/domain/replica/address.ts';
 import { z } from './schema.ts';
+import {
+  DATE_PATTERN,
+  DATE_RULE,
+  TIME_OF_DAY_PATTERN,
+  TIME_OF_DAY_RULE,
+} from '../../simulation/domain/backup/stores.ts';
 
 const LONGEST_NAME = 63;
 
@@ -84,5 +90,7 @@ export const TEXTS: Record<TextRule, (limits: FieldLimits) => z.ZodString> = {
   note: () => z.string(),
   mac: () => z.string({ error: MAC_RULE }).overwrite(cleanMac).regex(MAC_PATTERN, { error: MAC_RULE }),
   address: () => z.string().regex(ADDRESS_PATTERN),
+  timeOfDay: () => z.string().regex(TIME_OF_DAY_PATTERN, { error: TIME_OF_DAY_RULE }),
+  date: () => z.string().regex(DATE_PATTERN, { error: DATE_RULE }),
   currency: () => z.string().regex(CURRENCY_PATTERN, { error: CURRENCY_RULE }),
 };

@@ -104,6 +104,12 @@ export const DATACENTERS: readonly Bundled[] = [
       'Mail, finance, fuel cards and a new web shop: 28 virtual machines on four hosts. Add online customers under Services, or lose two hosts and decide what stays off.',
   },
   {
+    file: 'wholesaler.json',
+    name: 'Food wholesaler',
+    description:
+      'An invented company of 180 people. Its cluster and its backup share the server room, and an old host in the warehouse has four replicas. Try a fire, or a ransomware attack.',
+  },
+  {
     file: 'software-company.json',
     name: 'A software company expects to triple',
     description:

@@ -28,6 +28,7 @@ const TABLE_OF: Record<string, Kind | undefined> = {
   job: 'jobs',
   fault: 'faults',
   server: 'servers',
+  store: 'stores',
 };
 
 export const kindOfId = (prefix: string): Kind | undefined => TABLE_OF[prefix];

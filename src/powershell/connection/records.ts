@@ -21,6 +21,7 @@ import type { z } from '../../api/contract/schema.ts';
 import type { SITE_COLLECTIONS } from '../../api/contract/sites.ts';
 import type { migrationSchema, vmSchema } from '../../api/contract/virtual-machine.ts';
 import type { IdOf } from '../../simulation/domain/records.ts';
+import type { storeSchema } from '../../api/contract/backup-stores.ts';
 
 type Schemas = {
   clusters: typeof clusterSchema;
@@ -41,9 +42,10 @@ type Schemas = {
   faults: typeof activeFaultSchema;
   library: typeof libraryItemSchema;
   servers: typeof serverSchema;
+  stores: typeof storeSchema;
 };
 
-export type RecordKind = CollectionKind;
+export type RecordKind = Exclude<CollectionKind, 'disasters'>;
 
 type PrefixOf<K extends RecordKind> = IdOf<K> extends `${infer Prefix}:${number}` ? Prefix : never;
 
@@ -67,6 +69,7 @@ export const ID_PREFIXES: { readonly [K in RecordKind]: PrefixOf<K> } = {
   faults: 'fault',
   library: 'libraryItem',
   servers: 'server',
+  stores: 'store',
 };
 
 export type ApiRecord<K extends RecordKind> = z.output<Schemas[K]> & { id: IdOf<K> };

@@ -103,6 +103,17 @@ export const NO_SCRIPTS = {
   backUpVm:
     'VMM has no command for this. Use a backup program that calls the Hyper-V VSS writer on the host.',
   restoreVm: 'VMM has no command for this. Use the backup program that made the backup.',
+  addBackupStore: 'VMM has no command for this. Backup stores are set up in the backup program.',
+  changeBackupStore: 'VMM has no command for this. Backup stores are set up in the backup program.',
+  removeBackupStore: 'VMM has no command for this. Backup stores are set up in the backup program.',
+  restoreMachines: 'VMM has no command for this. Use the backup program that made the backups.',
+  replaceHardware: 'No command replaces hardware. It is ordered, delivered and installed by hand.',
+  containAttack:
+    'No command contains an attack. Networks are isolated, and the hosts are reinstalled by hand.',
+  recoverDirectory:
+    'No single command recovers a directory. Follow the guide Active Directory Forest Recovery of Microsoft.',
+  installAnew:
+    'No single command does this. Windows and the application are installed and configured by hand.',
   addSite:
     'No command builds a site. The hardware is installed by hand, and the software of the array vendor starts the replication. From Windows Server 2016, New-ClusterFaultDomain names the site, which the prompt does not simulate. Configure cluster quorum and Add node have scripts of their own.',
   failOverSite:

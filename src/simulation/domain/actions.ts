@@ -20,6 +20,7 @@ import type { ArgumentForm, FieldValues } from './actions/values.ts';
 import { VMWARE_ACTIONS } from './actions/vmware.ts';
 import { UPGRADE_ACTIONS } from './actions/upgrades.ts';
 import { RUNBOOK_ACTIONS } from './runbook/action.ts';
+import { BACKUP_ACTIONS } from './backup/action-rows.ts';
 
 /** The OpenAPI document, the forms and the search list the actions in this order. */
 export const ACTIONS = {
@@ -36,6 +37,7 @@ export const ACTIONS = {
   ...LUN_ACTIONS,
   ...POOL_ACTIONS,
   ...DATA_PROTECTION_ACTIONS,
+  ...BACKUP_ACTIONS,
   ...NOTE_ACTIONS,
   ...REPLICA_ACTIONS,
   ...INFRASTRUCTURE_ACTIONS,

@@ -23,6 +23,7 @@ import type { SimMs } from './units.ts';
 import type { EsxBlocker } from './vmware/diagnosis-text.ts';
 import type { PoolObstacle } from './pools/diagnosis-text.ts';
 import type { CopyOutline } from './backup/copies.ts';
+import type { LossBlocker } from './backup/disaster.ts';
 
 /** Nodes that can all reach each other, and the votes that they have or could get. */
 export type QuorumSide = { nodes: NodeId[]; hasWitness: boolean; votes: number };
@@ -43,6 +44,8 @@ export const ABSENCES = [
   'joining',
   'paused',
   'quarantined',
+  'destroyed',
+  'attacked',
 ] as const;
 
 /** An unavailable host, and why. `isGoingDown`: it counts as booting, but is still in the first half of a restart. */
@@ -187,6 +190,7 @@ export type Blocker =
   | ObstacleBlocker
   | EsxBlocker
   | RoleBlocker
+  | LossBlocker
   | { kind: 'clusterStopped'; cluster: ClusterId }
   /** The cluster has not yet decided what becomes of the node `host`. */
   | {

@@ -8,6 +8,7 @@ import { STORAGE_FAULTS, type StorageFaults } from './faults/storage-faults.ts';
 import type { FaultChoice, FaultField, FieldFor, InfoOf } from './faults/fault-info.ts';
 import { POOL_FAULTS, type PoolFaults } from './faults/pool-faults.ts';
 import { QUIET_FAULTS, type QuietFaults } from './faults/quiet-faults.ts';
+import { DISASTER_FAULTS, type DisasterFaults } from './faults/disaster-faults.ts';
 
 export type { FaultField, TargetKind } from './faults/fault-info.ts';
 
@@ -23,7 +24,8 @@ export type FaultTargets = NodeFaults &
   HyperVFaults &
   DirectoryFaults &
   PoolFaults &
-  QuietFaults;
+  QuietFaults &
+  DisasterFaults;
 
 export type FaultKind = keyof FaultTargets;
 export type FaultOf<K extends FaultKind> = { kind: K } & FaultTargets[K];
@@ -42,6 +44,7 @@ export const FAULT_CATALOGUE: { [K in FaultKind]: FaultInfo<K> } = {
   ...DIRECTORY_FAULTS,
   ...POOL_FAULTS,
   ...QUIET_FAULTS,
+  ...DISASTER_FAULTS,
 };
 
 export const FAULT_KINDS = Object.keys(FAULT_CATALOGUE) as FaultKind[];

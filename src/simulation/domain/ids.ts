@@ -22,6 +22,8 @@ export type FaultId = `fault:${number}`;
 export type ServerId = `server:${number}`;
 export type SiteId = `site:${number}`;
 export type SiteLinkId = `siteLink:${number}`;
+export type StoreId = `store:${number}`;
+export type DisasterId = `disaster:${number}`;
 
 /** Events are numbered in the order in which they happened; 0 stands for the scenario's start. */
 export type SimEventId = number;
@@ -48,7 +50,9 @@ export type AnyId =
   | MigrationId
   | JobId
   | FaultId
-  | ServerId;
+  | ServerId
+  | StoreId
+  | DisasterId;
 
 /** What an event or a queue entry is about: at most one id per kind. */
 export type Ids = {
@@ -72,4 +76,5 @@ export type Ids = {
   job?: JobId;
   fault?: FaultId;
   server?: ServerId;
+  store?: StoreId;
 };

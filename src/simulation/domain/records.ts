@@ -10,6 +10,8 @@ import type { LibraryItem } from './records/library.ts';
 import type { ActiveFault, Job } from './records/management.ts';
 import type { Site, SiteLink } from './records/sites.ts';
 import type { Flow, Migration, Vm } from './records/virtual-machines.ts';
+import type { BackupStore } from './backup/stores.ts';
+import type { Disaster } from './backup/disaster.ts';
 
 /** The entity kinds by the name of their table in the world, in frames and in the store. */
 export type Entities = {
@@ -33,6 +35,8 @@ export type Entities = {
   library: LibraryItem;
   sites: Site;
   siteLinks: SiteLink;
+  stores: BackupStore;
+  disasters: Disaster;
 };
 export type Kind = keyof Entities;
 export type EntityOf<K extends Kind> = Entities[K];
@@ -59,4 +63,6 @@ export const KINDS: readonly Kind[] = [
   'library',
   'sites',
   'siteLinks',
+  'stores',
+  'disasters',
 ];

@@ -23,6 +23,7 @@ import { provisioningRefusals } from './refusals/provisioning.ts';
 import { fillRefusal, type RefusalInfo } from './refusals/refusal-info.ts';
 import { NEXT_IN_POOL, poolRefusals } from './refusals/pools.ts';
 import { replicaRefusals } from './replica/refusals.ts';
+import { backupRefusals } from './backup/refusals.ts';
 
 const refusals = {
   ...clusterRefusals,
@@ -32,6 +33,7 @@ const refusals = {
   ...infrastructureRefusals,
   ...siteRefusals,
   ...dataProtectionRefusals,
+  ...backupRefusals,
   ...updateRefusals,
   ...proRefusals,
   ...memoryRefusals,

@@ -59,6 +59,7 @@ import type { BlankStage, HostPart } from './hosts/bare.ts';
 import type { HostReserves, PlacementSettings } from './load/placement.ts';
 import type { ProAutomation } from './load/pro.ts';
 import type { OwnRunbook } from './runbook/runbook.ts';
+import type { ScenarioStore } from './backup/stores.ts';
 
 export type TimingProfileName = 'reference' | 'calibrated';
 
@@ -112,6 +113,8 @@ export type ScenarioHost = Assumable & {
   paused?: boolean;
   /** How long a shutdown waits for the host's virtual machines. Left out: the default of Windows. */
   shutdownGraceMs?: number;
+  /** Left out: true. */
+  inDomain?: boolean | undefined;
   replicaServer?: ScenarioReplicaServer;
 };
 
@@ -150,6 +153,7 @@ export type ScenarioArray = Omit<
   | 'rebuildUntil'
   | 'rebuildLeftMs'
   | 'dataLost'
+  | 'damage'
   | 'replication'
   | 'persistentReservations'
   | 'capacityMB'
@@ -354,6 +358,8 @@ export type Scenario = StoredTargets & {
   guestClusters?: ScenarioGuestCluster[];
   /** Left out: one external computer that is both domain controller and DNS server, and is always available. */
   servers?: ScenarioServer[];
+  /** Read them with `storesOf`. */
+  backupStores?: ScenarioStore[];
   /** Left out: the default figures. */
   money?: OwnMoney;
   /** Left out: the load does not depend on customers. */

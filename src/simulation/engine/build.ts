@@ -37,6 +37,7 @@ import { blankLuns, stripHosts } from './build/bare.ts';
 import { applyOwnSettings } from './build/own-settings.ts';
 import { presentLuns } from './build/presented.ts';
 import { awaitTips } from './build/pro.ts';
+import { addStores } from './build/stores.ts';
 
 /** Returns a world with empty tables, the starting point for building a world or reading a stored one. */
 export const emptyWorld = (of: Pick<World, 'seed' | 'timing' | 'datacenter'>): World => ({
@@ -104,6 +105,7 @@ export function* buildInSlices(scenario: Scenario, seed: string): Sliced<World> 
   for (const vm of scenario.vms) addDevices(world, world.vms[requireByName(names.vm, vm.name)], vm);
   for (const guests of scenario.guestClusters ?? []) addGuestCluster(world, guests, names);
   addServers(world, scenario, names);
+  addStores(world, scenario, names);
   addReplications(world, scenario);
   optionalParts.replicas?.(world, scenario, names);
   presentLuns(world, scenario, names);

@@ -7,12 +7,13 @@ import { addReplicas } from './manage/replica/build.ts';
 import { UPDATE_RULE, updateReplicas, requestUpdate, spoilLogs } from './manage/replica/update.ts';
 import { stopWithError } from './manage/replica/stages.ts';
 import { addRules } from './wiring/lazy-rules.ts';
-import { arrayEmptied } from './manage/replica/destroyed.ts';
+import { arrayEmptied, sendLastCycle } from './manage/replica/destroyed.ts';
 
 addRules({
   [UPDATE_RULE]: updateReplicas,
   'replicas.arrayEmptied': arrayEmptied,
   'replicas.hear': requestUpdate,
+  'replicas.lastCycle': sendLastCycle,
   'replicas.spoil': spoilLogs,
   'replicas.stop': stopWithError,
 });

@@ -147,6 +147,7 @@ const toScenario = (file: DatacenterFile): Scenario => ({
   })),
   servers: file.servers.map(({ reachableAt, ...server }) => ({ ...server, reachableAtMs: reachableAt })),
   ...(file.services && { services: file.services }),
+  ...(file.backupStores && { backupStores: file.backupStores }),
   ...(file.money && { money: file.money }),
   ...storedTargets(file),
   ...(file.customers && { customers: file.customers }),

@@ -92,6 +92,12 @@ const vmsIn = ({ vms, clusters }: Scenario): Plain[] => {
   }));
 };
 
+const aroundMachinesIn = (scenario: Scenario): Plain => ({
+  ...(scenario.servers && { servers: scenario.servers.map(withTimes) }),
+  ...(scenario.services && { services: scenario.services.map(withNeeds) }),
+  ...(scenario.backupStores && { backupStores: scenario.backupStores }),
+});
+
 /** Returns a file from which `parseScenario` reads the same scenario. */
 export const toFile = (scenario: Scenario): Plain => ({
   format: 'failover-lab/1',
@@ -111,8 +117,7 @@ export const toFile = (scenario: Scenario): Plain => ({
   clusters: scenario.clusters.map((cluster) => clusterIn(cluster, scenario)),
   vms: vmsIn(scenario),
   guestClusters: scenario.guestClusters ?? [],
-  ...(scenario.servers && { servers: scenario.servers.map(withTimes) }),
-  ...(scenario.services && { services: scenario.services.map(withNeeds) }),
+  ...aroundMachinesIn(scenario),
   ...(scenario.money && { money: scenario.money }),
   ...storedTargets(scenario),
   ...(scenario.customers && { customers: scenario.customers }),

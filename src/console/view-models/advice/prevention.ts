@@ -297,6 +297,10 @@ export const PREVENTION: Record<FaultKind, string | ((affected: AffectedVm) => s
   liveMigrationRefused: 'Try a live migration to and from each node before you need to drain one.',
   dataEncrypted:
     'A cluster and a replica keep encrypted data as faithfully as any other. Keep backups or recovery points that reach back to before the damage.',
+  arrayDestroyed: 'Keep a replica or a backup of each virtual machine on other storage.',
+  siteDestroyed: 'Keep a replica or a backup of each virtual machine outside its site.',
+  datacenterDestroyed: 'Keep a backup of each virtual machine outside the datacenter.',
+  ransomwareAttack: 'Keep backups in an immutable or offline store, which the attackers cannot delete.',
   cpuSurge: null,
   memorySurge: null,
   guestShutdown: byAvailability(ofGuestShutdown),

@@ -236,6 +236,26 @@ export const FAULT_CASES: Record<FaultKind, FaultCase> = {
     host: 'OK',
     next: 'no backup, checkpoint or recovery point',
   }),
+  arrayDestroyed: nodeLost('{array} was destroyed', 'other storage', {
+    problem: '{array} is destroyed',
+    host: 'OK',
+    machine: 'Stopped',
+  }),
+  siteDestroyed: nodeLost('{site} was destroyed', 'outside its site', {
+    problem: '{site} is destroyed',
+    host: 'Not Responding',
+    machine: 'Stopped',
+  }),
+  datacenterDestroyed: nodeLost('datacenter was destroyed', 'outside the datacenter', {
+    problem: 'is destroyed',
+    host: 'Not Responding',
+    machine: 'Stopped',
+  }),
+  ransomwareAttack: nodeLost('attacked the domain', 'immutable or offline', {
+    problem: 'ransomware',
+    host: 'Not Responding',
+    machine: 'Stopped',
+  }),
   cpuSurge: harmless('{vm} has an unusually high CPU load'),
   memorySurge: harmless('{vm} uses an unusual amount of memory'),
   guestShutdown: nodeLost(' was shut down from inside its guest', 'shut it down from the console', {

@@ -74,23 +74,26 @@ const MASKS: { [K in Kind]: Mask<K> } = {
     jitters: [],
     cpuLacks: false,
     refusesLive: undefined,
+    damage: undefined,
     pathStallUntil: null,
   }),
   nodes: () => ({ hungUntil: null }),
-  arrays: () => ({ persistentReservations: true, speedPercent: undefined }),
+  arrays: () => ({ persistentReservations: true, speedPercent: undefined, damage: undefined }),
   luns: () => ({ broken: false, stolen: false, checkMs: 0, fillMB: 0 }),
   resources: () => ({ hungUntil: null }),
   vms: (vm) => ({
     ...outagesOf(vm),
     ...fromOutside(vm),
     ...withoutInside(vm),
+    // A restore that the learner has ordered shows, but not what took the files.
+    loss: vm.loss?.rebuild && { ...vm.loss, by: 'array', because: 0 },
     ...(vm.replica && { replica: redactReplica(vm.replica) }),
   }),
   guestClusters: (cluster) => ({ ...outagesOf(cluster), ...untilNoticed(cluster) }),
-  servers: () => ({ stopped: [] }),
+  servers: () => ({ stopped: [], damage: undefined, loss: undefined }),
   hostGroups: 'shown',
   // From the other site, a lost site and a cut line look the same.
-  sites: () => ({ down: false }),
+  sites: () => ({ down: false, damage: undefined }),
   siteLinks: () => ({ cut: false }),
   components: 'shown',
   groups: 'shown',
@@ -98,6 +101,9 @@ const MASKS: { [K in Kind]: Mask<K> } = {
   migrations: 'shown',
   jobs: 'shown',
   library: 'shown',
+  // Which points are left shows in the list of copies, as it would in the backup program.
+  stores: () => ({ damage: undefined, pauses: [] }),
+  disasters: 'hidden',
 };
 
 export const isShownWhole = (kind: Kind): boolean => MASKS[kind] === 'shown';

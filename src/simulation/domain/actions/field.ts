@@ -18,6 +18,7 @@ export type ObjectKind =
   | 'array'
   | 'libraryItem'
   | 'server'
+  | 'store'
   | 'fault'
   | 'job';
 
@@ -40,6 +41,8 @@ export type TextRule =
   | 'mac'
   | 'address'
   | 'currency'
+  | 'timeOfDay'
+  | 'date'
   | 'note';
 
 export type FieldLimits = { min?: number; max?: number };

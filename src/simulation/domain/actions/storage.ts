@@ -1,4 +1,4 @@
-/** The actions on volumes, LUNs and the drives of a pool, the move of a virtual machine with its files, replication between arrays, and backup. */
+/** The actions on volumes, LUNs and the drives of a pool, the move of a virtual machine with its files, and replication between arrays. */
 import { RESILIENCIES } from '../pools/layouts.ts';
 import { INTERVAL_MINUTES, LINK_MBITS } from '../array-replication/replication.ts';
 import { KIND_LABELS } from '../array-replication/text.ts';
@@ -6,7 +6,6 @@ import { LETTERS } from '../storage/drive-letters.ts';
 import { LUN_SIZES } from '../storage/volume-limits.ts';
 import { allOptional, choice, flag, FORECAST, id, labeled, text, whole, type Actions } from './field.ts';
 import type { FieldValues } from './values.ts';
-import { KEPT_BACKUPS } from '../backup/backup.ts';
 
 const SIZES = [LUN_SIZES.min, LUN_SIZES.max] as const;
 
@@ -43,7 +42,7 @@ export const PATH_CHOICE = {
   }),
 };
 
-const newLunMB = whole(SIZES, {
+export const newLunMB = whole(SIZES, {
   unit: 'MB',
   title: 'Size of a new LUN',
   description: 'Creates a LUN for the files',
@@ -196,37 +195,5 @@ export const DATA_PROTECTION_ACTIONS = {
     on: 'array',
     path: 'resynchronize',
     summary: 'Resynchronize replication: after a failover, the array that was the source becomes the copy',
-  },
-  backUpVm: {
-    on: 'vm',
-    path: 'back-up',
-    summary: 'Back up virtual machine: its host takes a snapshot and copies its files to the backup server',
-    fields: {
-      keep: whole(KEPT_BACKUPS, {
-        optional: true,
-        title: 'Backups to keep',
-        empty: 'If empty: as before',
-        description: 'Applies from now on. Older backups are removed when a backup is completed',
-      }),
-    },
-  },
-  restoreVm: {
-    on: 'vm',
-    path: 'restore-backup',
-    summary:
-      'Restore from backup: the backup replaces the files of a stopped virtual machine, which then starts',
-    fields: {
-      backup: whole([1, 1_000_000], {
-        optional: true,
-        title: 'Backup',
-        empty: 'The newest',
-        description: 'The backups of a virtual machine are numbered from 1. Default: the newest',
-      }),
-      lun: id('lun', {
-        description: 'LUN that receives the files',
-        orNull: 'its own, or the best one if that is lost',
-      }),
-      newLunMB,
-    },
   },
 } as const satisfies Actions;

@@ -4,6 +4,7 @@ import { stopOf } from '../outages/freezes.ts';
 import type { Outage } from '../records/virtual-machines.ts';
 import type { CopyLoss } from '../array-replication/loss.ts';
 import type { SimMs } from '../units.ts';
+import type { RestorePoint } from './disaster.ts';
 
 export type Backup = {
   /** The instant of its snapshot; negative before the start of the simulation. */
@@ -61,12 +62,20 @@ export type BackupWork = {
   reservedMB: number;
   /** For a restore: the number of the backup, if one was chosen. */
   backup?: number | undefined;
+  /** For a restore from a point of a store, instead of a manual backup. */
+  point?: RestorePoint | undefined;
   /** For a restore: the work that it loses. Absent if an earlier version began it. */
   workLostMs?: SimMs | undefined;
 };
 
 /** The last restore. `downtimeMs`: from the failure until users could work again; null while they cannot. */
-export type Restore = { at: SimMs; workLostMs: SimMs; downtimeMs: SimMs | null };
+export type Restore = {
+  at: SimMs;
+  workLostMs: SimMs;
+  downtimeMs: SimMs | null;
+  /** Set after a loss of its files; null: it was installed anew. */
+  point?: RestorePoint | null | undefined;
+};
 
 /** What a backup or a restore of a virtual machine would mean now, in sentences. */
 export type BackupForecast = { backup: string; restore: string };

@@ -2,6 +2,7 @@
 import type { PlanAction } from '../outages/recovery-plan.ts';
 import type { CopyLoss } from '../array-replication/loss.ts';
 import type { SimMs } from '../units.ts';
+import type { StoreId } from '../ids.ts';
 
 export const COPY_KINDS = ['backup', 'checkpoint', 'recoveryPoint', 'formerPrimary', 'arrayCopy'] as const;
 export type CopyKind = (typeof COPY_KINDS)[number];
@@ -26,6 +27,8 @@ export type VmCopy = CopyLoss & {
   backup?: number | undefined;
   checkpoint?: string | undefined;
   point?: number | undefined;
+  /** The store of a scheduled backup, which `at` chooses. */
+  store?: StoreId | undefined;
 };
 
 /** A copy in the diagnosis. `canBeKept`: pausing the replication or canceling the backup would stop its expiry. */
@@ -56,5 +59,5 @@ export type CopyList = {
 };
 
 /** A recovery point is identified by its time, because its number changes with every hour. */
-export const copyId = ({ kind, at, backup, checkpoint }: VmCopy): string =>
-  kind === 'arrayCopy' ? kind : `${kind} ${backup ?? `${checkpoint ?? ''}@${at}`}`;
+export const copyId = ({ kind, at, backup, checkpoint, store }: VmCopy): string =>
+  kind === 'arrayCopy' ? kind : `${kind} ${backup ?? `${checkpoint ?? store ?? ''}@${at}`}`;

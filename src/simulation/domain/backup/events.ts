@@ -1,4 +1,4 @@
-/** Events about host-level backups and restores. */
+/** Events about backups, disasters, and the recovery from them. */
 import type { SimEventInfo } from '../events.ts';
 
 const ofVm = (level: SimEventInfo['level'], text: string) => ({ area: 'vm', level, text }) as const;
@@ -39,4 +39,68 @@ export const backupEvents = {
   restoredVmAvailable: ofVm('info', 'users can work with {vm} again, {downtime} after it went down'),
   // R-1123
   restoreFailed: ofVm('error', 'the restore of {vm} failed: {why}'),
+  // R-2103
+  arrayDestroyed: { area: 'disk', level: 'critical', text: '{array} was destroyed, with all its data' },
+  // R-2104
+  siteDestroyed: {
+    area: 'power',
+    level: 'critical',
+    text: '{site} was destroyed, with its hosts, servers and storage',
+  },
+  // R-2104
+  storeDestroyed: {
+    area: 'disk',
+    level: 'critical',
+    text: 'the backup store {store} lost {which} with the destroyed site',
+  },
+  // R-2105
+  hostAttacked: { area: 'power', level: 'critical', text: 'ransomware stopped {host}' },
+  // R-2105
+  arrayErased: { area: 'disk', level: 'critical', text: 'ransomware made all data on {array} unreadable' },
+  // R-2105
+  storeErased: {
+    area: 'disk',
+    level: 'critical',
+    text: 'the backup store {store} lost {which} to the attackers',
+  },
+  // R-2107
+  attackNoticed: { area: 'job', level: 'warning', text: 'the attack was noticed' },
+  // R-2107
+  attackContained: {
+    area: 'job',
+    level: 'info',
+    text: 'the attack was contained, and the hosts were reinstalled',
+  },
+  // R-2108
+  directoryRepairing: {
+    area: 'vm',
+    level: 'info',
+    text: '{vm} was restored in isolation; repairing the directory takes {time}',
+  },
+  // R-2108
+  directoryRecovered: { area: 'job', level: 'info', text: 'the directory was recovered' },
+  // R-2106
+  hardwareReplaced: { area: 'power', level: 'info', text: 'new hardware for {subject} went into service' },
+  // R-2106
+  vmCopiedBack: {
+    area: 'vm',
+    level: 'warning',
+    text: 'the files of {vm} were copied back to {array}: {lost} was lost',
+  },
+  // R-2106
+  serverRebuilt: { area: 'node', level: 'info', text: '{server} was {how}' },
+  // R-2109
+  rebuildInterrupted: {
+    area: 'vm',
+    level: 'error',
+    text: 'the work on {vm} must begin again, because {why}',
+  },
+  // R-2110
+  installBegan: {
+    area: 'vm',
+    level: 'info',
+    text: '{vm} is being installed anew on {host}, which takes {time}',
+  },
+  // R-2110
+  vmInstalled: { area: 'vm', level: 'info', text: '{vm} was installed anew on {lun}' },
 } as const satisfies Record<string, SimEventInfo>;

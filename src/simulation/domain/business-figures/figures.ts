@@ -17,6 +17,7 @@ export const FIGURE_GROUPS = [
   'Operation',
   'Setup',
   'Failures',
+  'Recovery',
 ] as const;
 
 export type FigureInfo = {
@@ -196,6 +197,15 @@ export const FIGURES: Record<FigureName, FigureInfo> = {
     nextDayHours: row('number', 1, 720)('Hours to repair on the next business day', 36),
     standbyMinutes: row('number', 1, 1_440)('Minutes until a standby host takes over', 60),
     standbyCopyMinutes: minutes('Minutes between copies to a standby host', 1_440, 5),
+  }),
+  ...inGroup('Recovery', {
+    arrayReplaceHours: hours('Hours to replace a destroyed array or pool', 48),
+    firstRestoreHours: hours('Hours from a destruction to the first restore', 2),
+    breakInDays: row('number', 0, 365)('Days from a break-in to the encryption', 5),
+    attackNoticedHours: hours('Hours until an attack is noticed', 4),
+    containHours: hours('Hours to contain an attack and reinstall the hosts', 72),
+    directoryRepairHours: hours('Hours to repair a restored directory', 8),
+    installHours: hours('Hours to install a server anew', 96),
   }),
 };
 

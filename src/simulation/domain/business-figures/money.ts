@@ -106,6 +106,13 @@ export type Figures = {
   controllerFailsMinutes: number;
   witnessFailsPerYear: number;
   witnessFailsMinutes: number;
+  arrayReplaceHours: number;
+  firstRestoreHours: number;
+  breakInDays: number;
+  attackNoticedHours: number;
+  containHours: number;
+  directoryRepairHours: number;
+  installHours: number;
 };
 
 export type FigureName = keyof Figures;

@@ -1,5 +1,6 @@
 /** Short labels for blockers. */
 import type { Blocker, Diagnosis, Obstacle } from '../diagnosis.ts';
+import type { LossBlocker } from '../backup/disaster.ts';
 
 const OBSTACLE_LABELS: Record<Obstacle['kind'], string> = {
   array: 'No storage',
@@ -41,6 +42,14 @@ const LABELS: Partial<Record<Blocker['kind'], string>> = {
   startOrder: 'Waiting',
 };
 
+const LOSS_LABELS: Partial<Record<LossBlocker['step'], string>> = {
+  noWayBack: 'No way back',
+  queued: 'Queued',
+  copying: 'Restoring',
+  installing: 'Installing',
+  repairing: 'Isolated',
+};
+
 const LACKS = {
   votes: 'No quorum',
   network: 'No quorum',
@@ -53,6 +62,7 @@ const LACKS = {
 export const blockerLabel = (blocker: Blocker, { clusters }: Diagnosis): string | null => {
   if (blocker.kind === 'obstacle') return OBSTACLE_LABELS[blocker.obstacle.kind];
   if (blocker.kind === 'idle' && blocker.why === 'paused') return 'Paused';
+  if (blocker.kind === 'filesLost') return LOSS_LABELS[blocker.step] ?? 'Files lost';
   if (blocker.kind === 'parked') return blocker.why === 'preempted' ? 'Preempted' : 'Affinity';
   if (blocker.kind !== 'clusterStopped') return LABELS[blocker.kind] ?? null;
   return LACKS[clusters.find(({ cluster }) => cluster === blocker.cluster)!.stop!.lacks];

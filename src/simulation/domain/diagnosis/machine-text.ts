@@ -36,6 +36,7 @@ import {
 import { replicaNext } from '../replica/diagnosis-text.ts';
 import { explainPromise } from './promises.ts';
 import { copyAdvice } from '../backup/copy-text.ts';
+import { explainLoss } from '../backup/diagnosis-text.ts';
 
 type Of<Kind> = Extract<Blocker, { kind: Kind }>;
 
@@ -300,6 +301,8 @@ const ofBlocker = (
         ),
         next: `Start the ${v.it === 'it' ? 'application' : 'applications'} again.`,
       };
+    case 'filesLost':
+      return explainLoss(blocker, context);
     case 'encrypted':
       return ofEncryption(blocker, context);
     case 'hidden':

@@ -9,6 +9,7 @@ import { same } from '../../../lib/same.ts';
 import { type WarningAction } from './warnings.ts';
 import { machinesText, namesOf, type TextContext } from './wording.ts';
 import { replicaName } from '../replica/diagnosis-text.ts';
+import { listed } from '../text/listed.ts';
 
 /** `copiesOf` names the copies that the steps of a stage go back to, if they are known. */
 type Names = Pick<TextContext, 'nameOf'> & {
@@ -52,6 +53,19 @@ const ON_MACHINES = {
 };
 
 const MAX_NAMED = 4;
+
+const OF_DISASTERS = {
+  replaceHardware: 'Order new hardware',
+  containAttack: 'Contain the attack',
+  recoverDirectory: 'Recover the directory',
+};
+
+const inOrderText = (vms: readonly VmId[], { nameOf }: Names): string => {
+  const names = vms.slice(0, vms.length > MAX_NAMED ? MAX_NAMED - 1 : MAX_NAMED).map((vm) => nameOf(vm));
+  return listed(
+    names.length < vms.length ? [...names, `${formatCount(vms.length - names.length)} more`] : names,
+  );
+};
 
 const idsIn = (steps: readonly RecoveryStep[], field: 'vm' | 'group'): AnyId[] =>
   steps.map(({ args }) => (args as Record<string, AnyId>)[field]);
@@ -179,6 +193,14 @@ const textOf = (steps: readonly RecoveryStep[], textContext: Names, isAgain: boo
       return `Cancel the failover${step.args.pause ? ' and pause the replication' : ''} of ${namesOf(idsIn(steps, 'vm'), textContext)}`;
     case 'cancelJob':
       return `Cancel the running backup (${step.args.job.replace(':', ' ')})`;
+    case 'replaceHardware':
+    case 'containAttack':
+    case 'recoverDirectory':
+      return OF_DISASTERS[step.name];
+    case 'restoreMachines':
+      return `Restore ${inOrderText(step.args.vms, textContext)} from backup`;
+    case 'installAnew':
+      return `Install ${inOrderText(step.args.vms, textContext)} anew`;
     case 'restoreVm':
       return restoreText(steps, textContext);
     case 'quickMigrate':
@@ -198,6 +220,7 @@ const RISKS: Partial<Record<RecoveryStep['name'], string>> = {
   forceQuorum:
     'This risks data, but nothing else works: changes to the cluster configuration that only other nodes have are lost.',
   restoreVm: 'This loses the work since the backup.',
+  restoreMachines: 'This loses the work since the backups.',
   restoreCheckpoint: 'This loses the work since the checkpoint.',
   failOverVm: 'This loses the work since the last copy that reached the replica.',
   markAsReplica: 'The work that only the former primary has is lost for good.',

@@ -6,7 +6,9 @@ import type { Refusal } from '../refusals.ts';
 /** `cluster` is the cluster's name. */
 export const refusalOfStopped = (cluster: string, stopped: StoppedCluster, field: string): Refusal => {
   const { total, need, stop } = stopped;
-  const hasHosts = stopped.absent.every(({ why }) => why !== 'noPower' && why !== 'shutDown');
+  const hasHosts = stopped.absent.every(
+    ({ why }) => !['noPower', 'shutDown', 'destroyed', 'attacked'].includes(why),
+  );
   if (stop.lacks === 'directory' || (stop.controllers !== null && hasHosts))
     return { ok: false, because: 'no-directory-to-form', field, facts: { cluster } };
   const votes = votesIn(stopped);

@@ -113,6 +113,8 @@ const ABSENCES: Record<AbsentHost['why'] | 'restarting', (who: string, v: Verbs,
   joining: (who, v) => `${who} ${v.is} still joining the cluster`,
   paused: (who, v) => `${who} ${v.is} paused`,
   quarantined: (who, v) => `${who} ${v.is} quarantined`,
+  destroyed: (who, v) => `${who} ${v.is} destroyed`,
+  attacked: (who) => `ransomware stopped ${who}`,
 };
 
 /** "NODE2 and NODE4 have no power, and NODE3 is booting". */

@@ -56,6 +56,31 @@ export const FAULT_FORM_LABELS: Record<FaultKind, FormLabels> = {
     summary:
       'All hosts, arrays and physical servers lose power at once. When power returns, those that were on start automatically.',
   },
+  arrayDestroyed: {
+    phrase: 'Destroy {array}',
+    synonyms:
+      'disaster, total loss, data loss, water damage, array dies, pool destroyed, local disks destroyed',
+    summary:
+      'An array, a pool or the local disks of a host lose all data, with checkpoints and replicas. The replacement takes days, and arrives empty.',
+  },
+  siteDestroyed: {
+    phrase: 'Destroy {site}',
+    synonyms: 'fire, flood, disaster, burn down, total loss, disaster recovery',
+    summary:
+      'Its hosts, servers, storage and backup stores are gone, whatever their protection. New hardware takes days, and arrives empty.',
+  },
+  datacenterDestroyed: {
+    phrase: 'Destroy the datacenter',
+    synonyms: 'fire, flood, disaster, burn down, total loss, server room',
+    summary:
+      'In a datacenter without sites, all hosts, servers, storage and the backup stores in the room are gone. New hardware takes days, and arrives empty.',
+  },
+  ransomwareAttack: {
+    phrase: 'Attack the whole domain with ransomware',
+    synonyms: 'cyberattack, hackers, intruders, malware, disaster, encrypt everything',
+    summary:
+      'Every running guest is encrypted. The hosts and servers of the domain stop, their storage is erased, and all online backups are deleted.',
+  },
   siteLoss: {
     phrase: 'Take down {site}',
     synonyms: 'lose site, disaster, fire, flood',

@@ -2,12 +2,13 @@
 import type { Fault } from '../faults.ts';
 import type { HostId, SiteId } from '../ids.ts';
 
-/** Whether a fault cuts the power of a host. "Restore power" heals these faults. */
+/** Whether a fault cuts the power of a host. "Restore power" heals these faults, unless they are disasters. */
 export const takesPower = (
   fault: { readonly kind: Fault['kind']; readonly host?: HostId; readonly site?: SiteId },
   host?: HostId,
   site?: SiteId | null,
 ): boolean =>
   fault.kind === 'sitePowerLoss' ||
-  (fault.kind === 'siteLoss' && fault.site === site) ||
+  fault.kind === 'datacenterDestroyed' ||
+  ((fault.kind === 'siteLoss' || fault.kind === 'siteDestroyed') && fault.site === site) ||
   (fault.kind === 'nodePowerLoss' && fault.host === host);

@@ -57,7 +57,7 @@ export const QUIET_FAULTS: CatalogueOf<QuietFaults> = {
     },
   },
   dataEncrypted: {
-    label: 'Data encrypted by ransomware',
+    label: 'One machine is encrypted',
     inject: 'Encrypt the data (ransomware)',
     heal: null,
     cause: 'a ransomware attack encrypted the data of {vm}',

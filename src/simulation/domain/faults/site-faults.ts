@@ -9,7 +9,7 @@ export type SiteFaults = {
 
 export const SITE_FAULTS: CatalogueOf<SiteFaults> = {
   siteLoss: {
-    label: 'Loss of a site',
+    label: 'A site loses power',
     inject: 'Take down a site',
     heal: 'Restore the site',
     cause: '{site} [was|were] lost',

@@ -1,11 +1,11 @@
-/** In the API, the `args` of a step are only strings and numbers. Boolean and null arguments are sent in `flags`. */
+/** In the API, the `args` of a step are only strings, lists of them, and numbers. Boolean and null arguments are sent in `flags`. */
 import type { RecoveryStep, DescribedPlan } from './recovery-plan.ts';
 
 type Flagged = RecoveryStep & { flags?: object };
 
 const apart = (step: RecoveryStep): Flagged => {
   // The API cannot represent an argument of any other type.
-  const all = Object.entries(step.args satisfies Record<string, string | number | boolean | null>);
+  const all = Object.entries(step.args satisfies Record<string, string | string[] | number | boolean | null>);
   const flags = all.filter(([, value]) => typeof value === 'boolean' || value === null);
   const args = all.filter((it) => !flags.includes(it));
   return flags.length > 0

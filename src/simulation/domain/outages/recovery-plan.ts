@@ -14,6 +14,7 @@ import type {
   SiteId,
   VmId,
   JobId,
+  StoreId,
 } from '../ids.ts';
 import type { CopyLoss } from '../array-replication/loss.ts';
 import type { SimMs } from '../units.ts';
@@ -32,7 +33,19 @@ export type PlanAction =
   | { name: 'startVm' | 'resumeVm' | 'resetVm' | 'discardSavedState'; args: { vm: VmId } }
   | { name: 'ejectDvd' | 'reconnectVm'; args: { vm: VmId } }
   | { name: 'turnOffVm'; args: { vm: VmId } }
-  | { name: 'restoreVm'; args: { vm: VmId; lun: null; newLunMB: null; backup?: number | undefined } }
+  | {
+      name: 'restoreVm';
+      args: {
+        vm: VmId;
+        lun: null;
+        newLunMB: null;
+        backup?: number | undefined;
+        store?: StoreId;
+        pointAt?: SimMs;
+      };
+    }
+  | { name: 'replaceHardware' | 'containAttack' | 'recoverDirectory'; args: Record<never, never> }
+  | { name: 'restoreMachines' | 'installAnew'; args: { vms: VmId[] } }
   | { name: 'cancelJob'; args: { job: JobId } }
   | { name: 'suspendVmReplication'; args: { vm: VmId } }
   | { name: 'cancelFailover'; args: { vm: VmId; pause: boolean } }
@@ -164,6 +177,7 @@ export const risksData = ({ name }: Pick<RecoveryStep, 'name'>): boolean =>
   name === 'forceQuorum' ||
   name === 'discardSavedState' ||
   name === 'restoreVm' ||
+  name === 'restoreMachines' ||
   name === 'restoreCheckpoint' ||
   name === 'failOverVm' ||
   name === 'markAsReplica';

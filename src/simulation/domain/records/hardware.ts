@@ -28,6 +28,7 @@ import type { Pool, PoolVolume } from '../pools/pool.ts';
 import type { ReplicaServer } from '../replica/replica.ts';
 import type { BlankStage, HostPart } from '../hosts/bare.ts';
 import type { LiveRefusal } from '../hosts/live-refusal.ts';
+import type { Damage, ServerLoss } from '../backup/disaster.ts';
 
 export type Install = 'Full' | 'Core';
 
@@ -207,6 +208,9 @@ export type Host = {
   speedPercent?: number | undefined;
   /** Why live migrations to or from this host do not start. */
   refusesLive?: LiveRefusal | undefined;
+  /** False for a single host outside the domain. */
+  inDomain?: false | undefined;
+  damage?: Damage | undefined;
 };
 
 /** Cluster network role: 0 none, 1 cluster only, 3 cluster and clients. */
@@ -267,6 +271,8 @@ export type StorageArray = {
   bare?: boolean | undefined;
   /** The array delivers only this percentage of its speed. */
   speedPercent?: number | undefined;
+  /** A disaster has taken its data. It then also has `dataLost`. */
+  damage?: Damage | undefined;
 };
 
 /**
@@ -392,4 +398,7 @@ export type Server = {
   stopped: ServerRole[];
   /** When the server was added with a new site; left out if it is in the datacenter file. */
   createdAt?: SimMs;
+  /** A disaster has hit an external server. Both stay until it is restored or installed anew. */
+  damage?: Damage | undefined;
+  loss?: ServerLoss | undefined;
 };

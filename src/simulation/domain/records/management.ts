@@ -16,6 +16,7 @@ import type {
 } from '../ids.ts';
 import type { SimMs } from '../units.ts';
 import type { TipWork } from '../load/pro.ts';
+import type { Attack, RebuildQueue, RecoveryWork } from '../backup/disaster.ts';
 
 export type JobStep = {
   name: string;
@@ -51,7 +52,17 @@ export type Job = {
   /** The PRO tip that the job implements or dismisses, alone or as one step of the remedy. */
   proTipId: string | null;
   tipWork: TipWork | null;
+  /** The machines that the job has yet to restore or install anew. */
+  queue?: RebuildQueue | undefined;
 };
 
 /** A fault that is in effect. Healing deletes the record, and only the events remain. */
-export type ActiveFault = { id: FaultId; fault: Fault; since: SimMs; because: SimEventId };
+export type ActiveFault = {
+  id: FaultId;
+  fault: Fault;
+  since: SimMs;
+  because: SimEventId;
+  attack?: Attack | undefined;
+  /** The job that works on a disaster. */
+  work?: RecoveryWork | undefined;
+};

@@ -12,6 +12,8 @@ export type Site = {
   down: boolean;
   /** The running or the last failover away from this site. */
   failover: SiteFailover | null;
+  /** A destroyed site is also `down`. */
+  damage?: 'destroyed' | undefined;
 };
 
 /** The line that carries heartbeats and replication. Two sites without one reach each other over lines that do not fail. */

@@ -31,6 +31,8 @@ import type { DeploymentFields, StoringFields } from './library.ts';
 import type { Timer } from './timer.ts';
 import type { VmVersion } from '../machines/vm-versions.ts';
 import type { Replica } from '../replica/replica.ts';
+import type { FileLoss } from '../backup/disaster.ts';
+import type { BackupPause } from '../backup/stores.ts';
 
 /**
  * The phase of the guest in a running VM. A boot is paced by a flow (shared processors, then shared disks) or ends at a
@@ -289,6 +291,11 @@ export type Vm = {
   /** How many backups are kept, if that was set. */
   keepBackups?: number | undefined;
   lastRestore: Restore | null;
+  loss?: FileLoss | undefined;
+  /** The earlier times without files, of which no store has a point. */
+  backupPauses?: BackupPause[] | undefined;
+  /** Left out if the VM is in the datacenter file, or was created before version 45. */
+  createdAt?: SimMs | undefined;
   /** The running job that acts on the VM, if any. */
   job: JobId | null;
   outage: Outage | null;

@@ -32,6 +32,7 @@ const VERDICTS: Record<'vm' | 'host' | 'lun', Verdicts> = {
       'writeNote',
       'saveNote',
     ),
+    ...all('works', 'addBackupStore', 'changeBackupStore', 'restoreMachines', 'installAnew'),
     ...all('credentials', 'storeVm', 'createTemplate', 'cloneVm', 'convertVm'),
     ...all('in-virtual-center', 'makeHighlyAvailable', 'removeHighAvailability', 'moveVm'),
     ...all('in-virtual-center', 'addDisk', 'removeDisk', 'convertDisk', 'expandDisk'),

@@ -72,6 +72,10 @@ const PARTS: Record<FaultKind, string | null> = {
   checkpointLeft: null,
   liveMigrationRefused: 'migrations',
   dataEncrypted: null,
+  arrayDestroyed: null,
+  siteDestroyed: null,
+  datacenterDestroyed: null,
+  ransomwareAttack: null,
 };
 
 export const brokenPartOf = (world: World, { ids, data }: SimEvent): string => {

@@ -29,6 +29,7 @@ export const buildHost = (world: World, { power, nics, esx, ...host }: HostDesig
     ...host,
     id,
     replicaServer: undefined,
+    inDomain: host.inDomain === false ? false : undefined,
     guestNetwork: !host.lacks?.includes('switch'),
     lacks: host.lacks?.slice(),
     reserves: host.reserves && { ...host.reserves },

@@ -14,7 +14,8 @@ type Why = AbsentHost['why'];
 
 /** Returns null for a host that is on and stays on. A restarting host counts as booting even while it shuts down. */
 export const hostAbsence = (world: ReadWorld, id: HostId): Why | null => {
-  const { power, goingDown, timer } = world.hosts[id];
+  const { power, goingDown, timer, damage } = world.hosts[id];
+  if (damage) return damage;
   if (power.kind === 'booting' || goingDown?.restart === true) return 'booting';
   if (power.kind === 'on') return goingDown === null ? null : 'shuttingDown';
   if (allOf(world.faults).some(({ fault }) => takesPower(fault, id, world.hosts[id].site))) return 'noPower';

@@ -27,6 +27,7 @@ export const named = <
     | 'resources'
     | 'guestClusters'
     | 'library'
+    | 'stores'
     | 'servers',
 >(
   world: World,

@@ -48,7 +48,8 @@ export const stopRole = (ctx: Ctx, id: ServerId, role: ServerRole, cause: number
 };
 
 export const startRole = (ctx: Ctx, id: ServerId, role: ServerRole, cause: number): void => {
-  if (ctx.world.servers[id].vm === null && isSiteDark(ctx.world, ctx.world.servers[id].site)) return;
+  const { vm, site, loss } = ctx.world.servers[id];
+  if (loss || (vm === null && isSiteDark(ctx.world, site))) return;
   const server = ctx.edit('servers', id);
   server.stopped = server.stopped.filter((other) => other !== role);
   const outage = ctx.world.outages.others?.findLast((it) => it.of === (server.vm ?? id) && it.role === role);

@@ -47,6 +47,8 @@ import { resourceHang } from './resource-hang.ts';
 import { vmWorkerCrash } from './vm-worker-crash.ts';
 import { cacheDriveFailure, driveFailure, drivePulled, poolFill } from './pools.ts';
 import { arraySlow, checkpointLeft, dataEncrypted, hostSlow, liveMigrationRefused } from './quiet.ts';
+import { arrayDestroyed, datacenterDestroyed, siteDestroyed } from './destruction.ts';
+import { ransomwareAttack } from './attack.ts';
 
 /** The rule for every fault in the catalog; a missing one is a compile error. */
 export const FAULT_RULES: { [K in FaultKind]: FaultRule<K> } = {
@@ -112,4 +114,8 @@ export const FAULT_RULES: { [K in FaultKind]: FaultRule<K> } = {
   checkpointLeft,
   liveMigrationRefused,
   dataEncrypted,
+  arrayDestroyed,
+  siteDestroyed,
+  datacenterDestroyed,
+  ransomwareAttack,
 };

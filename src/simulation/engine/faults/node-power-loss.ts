@@ -5,6 +5,7 @@ import type { Ctx } from '../kernel/context.ts';
 import type { FaultRule } from './fault-rule.ts';
 
 export const returnPower = (ctx: Ctx, host: HostId, cause: CauseId): void => {
+  if (ctx.world.hosts[host].damage === 'attacked') return;
   if (!isSiteDark(ctx.world, ctx.world.hosts[host].site)) return powerOn(ctx, host, cause);
   // From here on only the site's outage keeps the host off. When its power returns, the site starts the hosts that went
   // off during the outage.

@@ -1,5 +1,5 @@
 /** F-61: hosts, arrays and physical servers lose power together. One that also has its own fault waits for both repairs. */
-import type { CauseId, SiteId } from '../../domain/ids.ts';
+import type { CauseId, SiteId, ServerId } from '../../domain/ids.ts';
 import type { ServerRole } from '../../domain/records/hardware.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { losePower } from '../hardware/host.ts';
@@ -25,6 +25,12 @@ const physicalRoles = (world: ReadWorld, isHit: IsHit) =>
         faultsIn(world).some((it) => it.kind === STOPPED_BY[role] && 'server' in it && it.server === id);
       return vm === null ? roles.filter((role) => !isStopped(role)).map((role) => ({ id, role })) : [];
     });
+
+/** Starts the roles of a physical server that has been rebuilt, except those that another fault has stopped. */
+export const startOwnRoles = (ctx: Ctx, server: ServerId, cause: CauseId): void => {
+  for (const { id, role } of physicalRoles(ctx.world, () => true))
+    if (id === server) startRole(ctx, id, role, cause);
+};
 
 /** The arrays, except those that another fault has turned off. */
 const poweredArrays = (world: ReadWorld, isHit: IsHit) =>

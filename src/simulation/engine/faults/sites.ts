@@ -38,6 +38,7 @@ export const siteLoss: FaultRule<'siteLoss'> = {
     recheckFailovers(ctx, eventId);
   },
   heal: (ctx, { site }, cause, since) => {
+    if (ctx.world.sites[site].damage) return;
     ctx.edit('sites', site).down = false;
     const eventId = ctx.emit('siteReturned', { site }, { cause });
     restorePower(ctx, (thing) => thing.site === site, eventId, since);

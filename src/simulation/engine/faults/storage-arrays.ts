@@ -3,7 +3,7 @@ import { endRebuild, loseArrayDisk, loseSecondDisk, restoreData } from '../hardw
 import { controllerBack, controllerLost } from '../hardware/controllers.ts';
 import { isSiteDark } from '../hardware/site-power.ts';
 import { arrayChanged, lunChanged } from '../hardware/storage-changes.ts';
-import { endGuestsOn } from '../hyperv/inside.ts';
+import { endGuest } from '../hyperv/inside.ts';
 import type { FaultRule } from './fault-rule.ts';
 import { PRIORITY } from '../kernel/priority.ts';
 
@@ -54,7 +54,7 @@ export const secondDiskFailure: FaultRule<'secondDiskFailure'> = {
   heal: (ctx, { array }, cause) => {
     const { dataLost, luns } = ctx.world.arrays[array];
     if (!dataLost) return;
-    for (const lun of luns) endGuestsOn(ctx, lun, cause);
+    for (const lun of luns) for (const vm of ctx.world.luns[lun].vms) endGuest(ctx, vm, cause);
     ctx.after(0, 'backup.refillArray', { array }, { class: PRIORITY.fault, cause });
     if (ctx.world.nextId.replica !== undefined)
       ctx.after(0, 'replicas.arrayEmptied', { array }, { class: PRIORITY.fault, cause });

@@ -5,4 +5,7 @@ import { isSiteLost } from './sites.ts';
 
 /** Whether the whole datacenter is without power (F-61), or this site of it (R-1141). */
 export const isSiteDark = (world: ReadWorld, site: SiteId | null = null): boolean =>
-  isSiteLost(world, site) || allOf(world.faults).some(({ fault }) => fault.kind === 'sitePowerLoss');
+  isSiteLost(world, site) ||
+  allOf(world.faults).some(
+    ({ fault }) => fault.kind === 'sitePowerLoss' || fault.kind === 'datacenterDestroyed',
+  );

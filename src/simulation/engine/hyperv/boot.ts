@@ -53,6 +53,7 @@ export const powerUp = (ctx: Ctx, id: VmId, host: HostId, cause: CauseId): void 
   if (on.power.kind !== 'on') return;
   if (vm.phase.kind !== 'off' && vm.phase.kind !== 'saved') return;
   if (on.vmms === 'stopped') return failToStart(ctx, id, host, 'vmStartNotInitiated', {}, cause);
+  if (vm.loss) return failToStart(ctx, id, host, 'vmVolumeMissing', {}, cause);
   if (isLocked(vm.replica))
     return failToStart(ctx, id, host, 'vmDiskInUse', { why: 'it is prepared for a planned failover' }, cause);
   // A disk that is still being created does not block the start.

@@ -29,12 +29,10 @@ export const loseFiles = (ctx: Ctx, vm: VmId, lun: LunId, host: HostId): void =>
   if (!waitForStorage(ctx, vm, lun, ctx.cause)) endProcess(ctx, vm, ctx.emit('vmVolumeLost', { vm, host }));
 };
 
-/** Turns off the machines on a LUN, because no guest can continue on a disk that was replaced beneath it. */
-export const endGuestsOn = (ctx: Ctx, lun: LunId, cause: CauseId): void => {
-  for (const vm of ctx.world.luns[lun].vms) {
-    const { phase } = ctx.world.vms[vm];
-    if ('on' in phase) endProcess(ctx, vm, ctx.emit('vmVolumeLost', { vm, host: phase.on }, { cause }));
-  }
+/** Turns a machine off, because no guest can continue on a disk that was destroyed or replaced beneath it. */
+export const endGuest = (ctx: Ctx, vm: VmId, cause: CauseId): void => {
+  const { phase } = ctx.world.vms[vm];
+  if ('on' in phase) endProcess(ctx, vm, ctx.emit('vmVolumeLost', { vm, host: phase.on }, { cause }));
 };
 
 /** Rule: a machine's wait for its storage times out (R-1361). */

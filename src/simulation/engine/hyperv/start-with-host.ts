@@ -14,9 +14,9 @@ export const isSetToStart = ({
 }: ReadWorld['vms'][string]): boolean => startsWithHost || (startsIfRunning && wasRunning);
 
 const startsOn = (world: ReadWorld, id: VmId, host: HostId): boolean => {
-  const { group, lastHost, luns } = world.vms[id];
+  const { group, lastHost, luns, loss } = world.vms[id];
   const isOwn = group === null && lastHost === host && lunOutOfReach(world, luns, host) === null;
-  return isOwn && isSetToStart(world.vms[id]);
+  return isOwn && !loss && isSetToStart(world.vms[id]);
 };
 
 const start = (ctx: Ctx, id: VmId, host: HostId): void => {

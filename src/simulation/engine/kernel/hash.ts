@@ -1,4 +1,4 @@
-import { KINDS } from '../../domain/records.ts';
+import { KINDS, type Kind } from '../../domain/records.ts';
 import { runToCompletion, type Sliced } from '../../../lib/slices.ts';
 import { FNV_START, fold, mix } from '../../domain/text/text-hash.ts';
 import { pending } from './queue.ts';
@@ -11,6 +11,9 @@ import { storedTargets } from '../../domain/targets/stored-targets.ts';
  * runs.
  */
 const HASHED_VERSION = 13;
+
+/** These count only if they have records, so that a datacenter without any has the hash that earlier versions printed. */
+const LATER_KINDS: ReadonlySet<Kind> = new Set(['stores', 'disasters']);
 
 const hex = (n: number) => n.toString(16).padStart(8, '0');
 
@@ -59,6 +62,7 @@ export function* hashOf(world: World): Sliced<string> {
   write(`[${itemsOf(countersOf(world))},[`);
   for (const [index, kind] of KINDS.entries()) {
     const ids = Object.keys(world[kind]).sort();
+    if (ids.length === 0 && LATER_KINDS.has(kind)) continue;
     write(index === 0 ? '[' : ',[');
     for (let i = 0; i < ids.length; i += RECORDS_PER_SLICE) {
       yield;

@@ -166,9 +166,20 @@ export type RuleIds = {
   'pools.follow': never;
   'pools.goOn': 'array';
 
+  'recovery.attackNoticed': never;
+  'recovery.available': 'vm';
+  'recovery.dispatch': never;
+  'recovery.followFault': never;
+  'recovery.followHardware': never;
+  'recovery.rebuildGoesOn': 'vm';
+  'recovery.roomChanged': never;
+  'recovery.serverInstalled': 'server';
+  'recovery.stageEnds': 'fault';
+
   'replicas.arrayEmptied': never;
   'replicas.follow': never;
   'replicas.hear': never;
+  'replicas.lastCycle': 'vm';
   'replicas.spoil': 'vm';
   'replicas.stop': 'vm';
 

@@ -22,7 +22,7 @@ import { HOUR, MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
 import { replicatedLuns, sendsMBs } from '../hardware/array-pair.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { lostPassThrough } from './backup/lost.ts';
-import { backupMB, STREAM_MBS } from './backup/work.ts';
+import { backupMB, streamMBs } from './backup/work.ts';
 import { formerLoss, pointsNow, replicaFlaws, workDoneSince } from './copy-loss.ts';
 import { isReplicated, mayReturn, type Machine, type Replicated } from './replica/ends.ts';
 import { clockIn, logNow } from './replica/record.ts';
@@ -34,6 +34,10 @@ import { isDark } from './sites/scope.ts';
 import { resyncOpensAt, stepEndsAt } from '../../domain/replica/status.ts';
 import { afterRecoveries } from './discarded-work.ts';
 import { compareMs } from './replica/comparison.ts';
+import { passThroughLuns } from '../../domain/machines/virtual-disks.ts';
+import { allOf } from '../kernel/small-tables.ts';
+import { pointsOfVm } from '../hardware/stores.ts';
+import { intervalOf, lastScheduled } from '../../domain/backup/points.ts';
 
 /** Returns a clock for texts about copies, which can be days old. */
 export const datedClockIn = ({ datacenter, now }: ReadWorld) => ({
@@ -55,13 +59,13 @@ const backupEndsAt = (world: ReadWorld, vm: Machine): SimMs | null => {
   if (work === null || isRestore(work) || world.jobs[work.job]?.state !== 'running') return null;
   const flow = work.flow === null ? undefined : world.flows[work.flow];
   const leftMB = flow ? flow.total * (1 - flowFraction(flow, world.now)) : backupMB(world, vm);
-  return world.now + Math.floor(leftMB / STREAM_MBS) * SECOND;
+  return world.now + Math.floor(leftMB / streamMBs(world, work)) * SECOND;
 };
 
-const backups: Lister = (world, vm) => {
+const manualBackups: Lister = (world, vm) => {
   const endsAt = backupEndsAt(world, vm);
   const displaced = displacedBackups(vm, vm.keepBackups);
-  const access = lostPassThrough(world, vm) ? 'none' : 'direct';
+  const access = (vm.loss ? passThroughLuns(vm).length > 0 : lostPassThrough(world, vm)) ? 'none' : 'direct';
   const completed = backupsOf(vm).map((it): VmCopy => ({
     kind: 'backup',
     at: it.at,
@@ -85,6 +89,22 @@ const backups: Lister = (world, vm) => {
   return [running, ...completed];
 };
 
+/** A point lasts until the store has taken as many newer ones as it keeps, which it does not while the files are lost. */
+const scheduledBackups: Lister = (world, vm) =>
+  allOf(world.stores).flatMap((store) => {
+    const isKept = vm.loss !== undefined || store.pauses.some(({ to, array }) => to === null && !array);
+    const nextAt = lastScheduled(store, world.datacenter.startsAt, world.now) + intervalOf(store);
+    return Array.from(pointsOfVm(world, store, vm), (at, i): VmCopy => ({
+      kind: 'backup',
+      at,
+      isClean: !isEncrypted(vm, at),
+      expiresAt: isKept ? null : nextAt + (store.keep - 1 - i) * intervalOf(store),
+      access: !vm.loss && lostPassThrough(world, vm) ? 'none' : 'direct',
+      store: store.id,
+      ...lossSince(world, vm, at),
+    }));
+  });
+
 /** The other copy of a replicated virtual machine becomes the one in use again if the failover is canceled. */
 const accessToOther = ({ replica }: Replicated): VmCopy['access'] =>
   replica.stage === 'failedOver' ? 'afterCancel' : 'none';
@@ -104,7 +124,7 @@ const checkpoints: Lister = (world, vm) => {
         workLostMs: workDoneSince(world, vm, at),
       }));
   return [
-    ...listed(vm, 'direct'),
+    ...(vm.loss ? [] : listed(vm, 'direct')),
     ...(isReplicated(vm) ? listed(vm.replica.machine, accessToOther(vm)) : []),
   ];
 };
@@ -208,7 +228,7 @@ const arrayCopy: Lister = (world, vm) => {
 };
 
 const LISTERS: Record<CopyKind, Lister> = {
-  backup: backups,
+  backup: (world, vm) => [...manualBackups(world, vm), ...scheduledBackups(world, vm)],
   checkpoint: checkpoints,
   recoveryPoint: recoveryPoints,
   formerPrimary,

@@ -23,6 +23,7 @@ export const newJob = (input: RecordInput<Job, 'id' | 'kind' | 'startedAt' | 'st
   forecast: input.forecast ?? null,
   proTipId: input.proTipId ?? null,
   tipWork: input.tipWork ?? null,
+  queue: input.queue ?? undefined,
 });
 
 export const newStep = (input: RecordInput<JobStep, 'name'>): JobStep => ({
@@ -39,4 +40,6 @@ export const newFault = (
   fault: input.fault,
   since: input.since,
   because: input.because,
+  attack: input.attack ?? undefined,
+  work: input.work ?? undefined,
 });

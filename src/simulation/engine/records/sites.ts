@@ -8,6 +8,7 @@ export const newSite = (input: RecordInput<Site, 'id' | 'name'>): Site => ({
   fileServers: input.fileServers ?? [],
   down: input.down ?? false,
   failover: input.failover ?? null,
+  damage: input.damage ?? undefined,
 });
 
 export const newSiteLink = (

@@ -23,6 +23,7 @@ import { newLibraryItem } from '../records/library.ts';
 import { newFault, newJob, newStep } from '../records/management.ts';
 import { newSite, newSiteLink } from '../records/sites.ts';
 import { newCheckpoint, newDisk, newMigration, newOutage, newVm } from '../records/virtual-machines.ts';
+import { newDisaster, newStore } from '../records/stores.ts';
 
 const outagesOf = ({ outage, pastOutages }: Pick<Vm | GuestCluster, 'outage' | 'pastOutages'>) => ({
   outage: outage && newOutage(outage),
@@ -57,6 +58,8 @@ const COMPLETE: { [K in Kind]: (stored: Entities[K]) => Entities[K] } = {
   library: newLibraryItem,
   sites: newSite,
   siteLinks: newSiteLink,
+  stores: newStore,
+  disasters: newDisaster,
 };
 
 /** Fields that an action or a rule can remove or leave out. A stored record that lacks one must not get it back from the initial state. */

@@ -25,6 +25,8 @@ import { commonForm, type StoredWorld } from './form.ts';
 import { withFrozenTimeInOutages } from './frozen-time.ts';
 import { withGuestPast } from './guest-past.ts';
 import type { Note } from '../../domain/connect/note.ts';
+import { storesOf } from '../../domain/backup/stores.ts';
+import { newStore } from '../records/stores.ts';
 
 /** Version 12 has no list of outages: each machine stores its own last four. */
 type StoredWorld12 = Omit<StoredWorld, 'outages'>;
@@ -175,6 +177,15 @@ const fromVersion37 = (state: StoredWorld): StoredWorld => {
   return { ...state, records: { ...state.records, vms } };
 };
 
+/** Version 44 has no backup stores. Its figure for the hours between backups becomes one, if the user entered it. */
+const fromVersion44 = (state: StoredWorld): StoredWorld => {
+  const stores = storesOf(state).map(({ name, everyHours, restoreMBs }) =>
+    newStore({ id: 'store:1', name, everyHours, restoreMBs }),
+  );
+  const nextId = { ...state.nextId, ...(stores.length > 0 && { store: 1 }) };
+  return { ...state, nextId, records: { ...state.records, stores, disasters: [] } };
+};
+
 /** Each function upgrades from the version that is its key to the next, and takes what that version stored. */
 const UPGRADES: Record<number, (stored: never) => { version: number }> = {
   11: fromVersion11,
@@ -187,6 +198,7 @@ const UPGRADES: Record<number, (stored: never) => { version: number }> = {
   31: fromVersion31,
   37: fromVersion37,
   42: withFrozenTimeInOutages,
+  44: fromVersion44,
 };
 
 /**

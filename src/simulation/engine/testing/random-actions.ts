@@ -38,6 +38,8 @@ import { REPLICA_GENERATORS } from './random-replicas.ts';
 import { SETUP_GENERATORS } from './random-setup.ts';
 import { QUIET_FAULTS } from '../../domain/faults/quiet-faults.ts';
 import { UPGRADE_GENERATORS } from './random-upgrades.ts';
+import { DISASTER_GENERATORS } from './random-disasters.ts';
+import { DISASTER_FAULTS } from '../../domain/faults/disaster-faults.ts';
 
 const TABLES = {
   host: 'hosts',
@@ -63,6 +65,7 @@ const ANYWHERE = FAULT_KINDS.filter(
     !(kind in SITE_FAULTS) &&
     !(kind in POOL_FAULTS) &&
     !(kind in QUIET_FAULTS) &&
+    !(kind in DISASTER_FAULTS) &&
     kind !== 'cloudKeyChanged',
 );
 
@@ -407,6 +410,7 @@ export const ACTION_GENERATORS: Record<CommandName, ActionGenerator> = {
   startStorageMaintenance: onHost('startStorageMaintenance'),
   stopStorageMaintenance: onHost('stopStorageMaintenance'),
   ...DATA_PROTECTION_GENERATORS,
+  ...DISASTER_GENERATORS,
   ...REPLICA_GENERATORS,
   ...SETUP_GENERATORS,
   ...UPGRADE_GENERATORS,
@@ -426,7 +430,7 @@ export const REDESIGNS: readonly CommandName[] = ['createGuestCluster', 'addHost
 
 /**
  * The actions of a general mix. Pool actions are added only if there is a pool. Clearing a host changes nothing in a
- * cluster, `likelyAtLimits` upgrades virtual machines, and upgrades of Windows have their own runs.
+ * cluster, `likelyAtLimits` upgrades virtual machines, and upgrades of Windows and disasters have their own runs.
  */
 export const RANDOM_ACTION_NAMES = (Object.keys(ACTION_GENERATORS) as CommandName[]).filter(
   (name) =>
@@ -437,6 +441,7 @@ export const RANDOM_ACTION_NAMES = (Object.keys(ACTION_GENERATORS) as CommandNam
     name !== 'setRunbook' &&
     !(name in POOL_ACTIONS) &&
     !(name in REPLICA_GENERATORS) &&
+    !(name in DISASTER_GENERATORS) &&
     !(name in SETUP_GENERATORS) &&
     !(name in UPGRADE_GENERATORS) &&
     name !== 'clearNode' &&

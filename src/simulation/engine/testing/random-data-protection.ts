@@ -8,7 +8,7 @@ import type { Engine } from '../engine.ts';
 import type { Dice } from './dice.ts';
 
 type Choices = {
-  [N in keyof typeof DATA_PROTECTION_ACTIONS]: (
+  [N in keyof typeof DATA_PROTECTION_ACTIONS | 'backUpVm' | 'restoreVm']: (
     engine: Engine,
     dice: Dice,
   ) => { name: N; args: Args<N> } | null;

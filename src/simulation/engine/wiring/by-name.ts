@@ -36,6 +36,7 @@ const TABLES = {
   vm: 'vms',
   cluster: 'clusters',
   server: 'servers',
+  store: 'stores',
   resource: 'resources',
   guestCluster: 'guestClusters',
 } as const;

@@ -15,6 +15,7 @@ import { endJob } from '../vmm/job.ts';
 import { cancelVmotion } from '../manage/vmware/vmotion.ts';
 import { releaseHosts } from '../manage/clusters/create-cluster.ts';
 import { checkInOrder, refuse, type CheckResult, type CommandRule } from '../checks/command-rule.ts';
+import { giveUpQueue } from '../manage/recovery/dispatch.ts';
 
 const ROLLING: ReadonlySet<Job['kind']> = new Set(['updateCluster', 'upgradeCluster']);
 
@@ -26,8 +27,8 @@ const copies = (world: ReadWorld, vm: Job['vm']): boolean => vm !== null && isCo
  * evacuation finishes the moves in progress and leaves the other machines. A disk that is being converted or expanded
  * stays unchanged, and one that is being created is deleted.
  */
-const canStop = (world: ReadWorld, { id, kind, vm, migration }: DeepReadonly<Job>): boolean => {
-  if (copies(world, vm)) return true;
+const canStop = (world: ReadWorld, { id, kind, vm, migration, queue }: DeepReadonly<Job>): boolean => {
+  if (queue || copies(world, vm)) return true;
   if (kind === 'liveMigrate' || kind === 'vmotion')
     return migration === null || canTurnBack(world.migrations[migration]);
   if (ROLLING.has(kind)) return true;
@@ -64,6 +65,7 @@ export const cancelJob: CommandRule<'cancelJob'> = (ctx, { job: id }) => {
   const data = { command: 'Cancel job', subject: `${numberOf(id)} (${jobLabel(kind)})` };
   const cause = ctx.emit('ordered', { job: id, vm: vm ?? undefined, host: host ?? undefined }, { data });
   endJob(ctx, ctx.edit('jobs', id), 'canceled', cause);
+  if (world.jobs[id].queue) giveUpQueue(ctx, id, cause);
   if (kind === 'liveMigrate') abandonLiveMigration(ctx, vm!, cause);
   if (kind === 'vmotion') cancelVmotion(ctx, vm!, cause);
   if (ROLLING.has(kind)) cancelUpdate(ctx, world.jobs[id].cluster!, cause);

@@ -1,5 +1,4 @@
 /** All commands. Each action is checked against the rules, and accepted or refused immediately (rule R-05). */
-import type { FaultId } from '../../domain/ids.ts';
 import { checkFault, applyFault, heal } from '../faults/inject-and-heal.ts';
 import { configureGroup, configureResource } from '../manage/clusters/configure.ts';
 import { addNode } from '../manage/clusters/add-node.ts';
@@ -52,22 +51,37 @@ import { upgradeHost } from '../manage/upgrades/upgrade-host.ts';
 import { upgradeCluster } from '../manage/upgrades/upgrade-cluster.ts';
 import { updateFunctionalLevel, updateStoragePool } from '../manage/upgrades/functional-level.ts';
 import { setRunbook } from '../business/runbook.ts';
+import { storeActions } from '../manage/backup/store-actions.ts';
+import { recoveryActions } from '../manage/recovery/rules.ts';
+import { withDisasterGate } from '../manage/recovery/gate.ts';
+import { strike } from '../manage/recovery/record.ts';
+import { disastersIn, type ReadFault } from '../hardware/disasters.ts';
+import { isDisaster } from '../../domain/faults/disaster-faults.ts';
+import { FAULT_CATALOGUE } from '../../domain/faults.ts';
 
 const injectFault: CommandRule<'injectFault'> = (ctx, { fault }) => {
   const refusal = checkFault(ctx.world, fault);
   if (refusal) return refusal;
-  return { ok: true, value: { fault: applyFault(ctx, fault), at: ctx.world.now } };
+  return {
+    ok: true,
+    value: { fault: (isDisaster(fault) ? strike : applyFault)(ctx, fault), at: ctx.world.now },
+  };
 };
+
+const needsRecovery = ({ fault }: ReadFault) =>
+  refuse('disaster-needs-recovery', 'fault', { fault: FAULT_CATALOGUE[fault.kind].label.toLowerCase() });
 
 const healFault: CommandRule<'healFault'> = (ctx, { fault: id }) => {
   if (!Object.hasOwn(ctx.world.faults, id)) return refuse('unknown-fault', 'fault', { id });
+  if (isDisaster(ctx.world.faults[id].fault)) return needsRecovery(ctx.world.faults[id]);
   heal(ctx, id);
   return { ok: true, value: { at: ctx.world.now } };
 };
 
 const healEverything: CommandRule<'healEverything'> = (ctx) => {
-  const faults = Object.keys(ctx.world.faults) as FaultId[];
-  if (faults.length === 0) return refuse('nothing-to-heal', 'fault', {});
+  const faults = Object.values(ctx.world.faults).flatMap(({ id, fault }) => (isDisaster(fault) ? [] : id));
+  const [disaster] = disastersIn(ctx.world);
+  if (faults.length === 0) return disaster ? needsRecovery(disaster) : refuse('nothing-to-heal', 'fault', {});
   // Repairing one fault may have ended another.
   for (const id of faults) if (Object.hasOwn(ctx.world.faults, id)) heal(ctx, id);
   return { ok: true, value: { at: ctx.world.now, healed: faults.length } };
@@ -130,6 +144,8 @@ const rules: CommandRules = {
   moveVm,
   ...replicationActions,
   ...backupActions,
+  ...storeActions,
+  ...recoveryActions,
   ...replicaActions,
   writeNote,
   saveNote,
@@ -139,4 +155,4 @@ const rules: CommandRules = {
   cancelJob,
 };
 
-export const commandRules = withEsxGate(withPoolGate(withReplicaGate(rules)));
+export const commandRules = withDisasterGate(withEsxGate(withPoolGate(withReplicaGate(rules))));

@@ -35,6 +35,7 @@ import { haRules } from '../manage/vmware/ha.ts';
 import { vmotionRules } from '../manage/vmware/vmotion.ts';
 import { takeFreeDisks } from '../manage/clusters/free-disks.ts';
 import { updateMixedMode } from '../manage/upgrades/mixed-mode.ts';
+import { recoveryRules } from '../manage/recovery/rules.ts';
 
 /** Rules by name, like those in `wiring.ts`. None of them is queued or triggered before the first action. */
 export const lazyRules: Rules = {
@@ -61,6 +62,7 @@ export const lazyRules: Rules = {
   ...roleRules,
   ...replicationRules,
   ...backupRules,
+  ...recoveryRules,
   'vmm.creationGoesOn': continueCreation,
   'vmm.creationBreaks': creationBreaks,
   ...provisioningRules,

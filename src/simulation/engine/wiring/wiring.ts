@@ -125,6 +125,7 @@ import {
 } from './subscribers.ts';
 import { withPools } from '../manage/pools/subscribers.ts';
 import { mixedMode } from '../manage/upgrades/subscribers.ts';
+import { withRecovery } from '../manage/recovery/subscribers.ts';
 
 const shareLink = { rule: 'cluster.shareLinkLost', class: PRIORITY.resource } as const;
 
@@ -133,6 +134,9 @@ const base: Wiring = {
     ordered: [settles],
     faultInjected: [guestDisk, ...replication],
     faultHealed: [guestDisk, ...replication],
+    attackContained: replication,
+    arrayErased: [guestDisk],
+    arrayDestroyed: [guestDisk],
     groupOwnerChanged: [backups],
     hostPowerLost: [live, ...goesDown, job],
     hostStopError: [live, ...goesDown, job],
@@ -440,4 +444,4 @@ const base: Wiring = {
   },
 };
 
-export const wiring: Wiring = { ...base, subscribers: withPools(base.subscribers) };
+export const wiring: Wiring = { ...base, subscribers: withRecovery(withPools(base.subscribers)) };

@@ -105,6 +105,7 @@ const NOUNS: Record<TargetKind | Exclude<ObjectKind, 'group' | 'resource' | 'job
   vm: 'virtual machine',
   cluster: 'cluster',
   server: 'server',
+  store: 'backup store',
   guestCluster: 'guest cluster',
 };
 

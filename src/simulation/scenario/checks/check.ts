@@ -29,6 +29,8 @@ import { checkPools } from './check-pools.ts';
 import { writtenPath } from '../pools.ts';
 import { checkReplicas } from './check-replicas.ts';
 import { checkOwnSettings } from './check-own-settings.ts';
+import { storesOf } from '../../domain/backup/stores.ts';
+import { checkStores } from './check-stores.ts';
 
 export type ReportProblem = (path: FieldPath, reason: string, next: string) => void;
 
@@ -45,6 +47,7 @@ export type FileIndex = {
   vms: Map<string, DatacenterFile['vms'][number]>;
   guestClusters: Map<string, DatacenterFile['guestClusters'][number]>;
   servers: Map<string, DatacenterFile['servers'][number]>;
+  stores: Map<string, { name: string }>;
   services: Map<string, unknown>;
   library: Map<string, { name: string }>;
   clusterOf: Map<string, string>;
@@ -91,6 +94,7 @@ export const indexOf = (file: DatacenterFile): FileIndex => {
     vms: byName(file.vms),
     guestClusters: byName(file.guestClusters),
     servers: byName(file.servers),
+    stores: byName(storesOf(file)),
     services: serviceNames(file),
     library: byName([
       ...(file.library ?? []),
@@ -136,6 +140,7 @@ export const checkFile = (file: DatacenterFile): ScenarioProblem[] => {
   checkServices(file, index, report);
   checkReplication(file, index, report);
   checkReplicas(file, report);
+  checkStores(file, index, report);
   checkLibrary(file, report);
   checkOwnSettings(file, index, report);
   file.assumptions?.forEach(({ cluster }, i) => {

@@ -41,6 +41,7 @@ const definedIn = (index: FileIndex): Record<string, ReadonlyMap<string, unknown
   cluster: index.clusters,
   service: index.services,
   server: index.servers,
+  store: index.stores,
   guestCluster: index.guestClusters,
   group: new Map(
     [...index.clusters.values()].flatMap((it) => (it.replicaBroker ? [[it.replicaBroker, it]] : [])),

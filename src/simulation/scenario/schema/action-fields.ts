@@ -25,10 +25,19 @@ import {
   wholeSchema,
   witnessShare,
 } from './fields.ts';
+import {
+  DATE_PATTERN,
+  DATE_RULE,
+  TIME_OF_DAY_PATTERN,
+  TIME_OF_DAY_RULE,
+} from '../../domain/backup/stores.ts';
 
 const [MAC_WORDS, CURRENCY_ERROR] = [MAC_RULE, CURRENCY_RULE].map((rule) => ({
   error: `${rule} is needed`,
 }));
+
+const matching = (pattern: RegExp, rule: string) =>
+  z.string(`${rule} is needed`).regex(pattern, `${rule} is needed`);
 
 export const TEXTS: Record<TextRule, (limits: FieldLimits) => z.ZodString> = {
   plain: ({ max }) => z.string().max(max!),
@@ -46,6 +55,8 @@ export const TEXTS: Record<TextRule, (limits: FieldLimits) => z.ZodString> = {
   note: () => noteText,
   mac: () => z.string(MAC_WORDS).overwrite(cleanMac).regex(MAC_PATTERN, MAC_WORDS),
   address: () => z.string().regex(ADDRESS_PATTERN, ADDRESS_RULE),
+  timeOfDay: () => matching(TIME_OF_DAY_PATTERN, TIME_OF_DAY_RULE),
+  date: () => matching(DATE_PATTERN, DATE_RULE),
   currency: () => z.string(CURRENCY_ERROR).regex(CURRENCY_PATTERN, CURRENCY_ERROR),
 };
 

@@ -54,6 +54,7 @@ import {
 } from './management-schema.ts';
 import { coreSettingFields, diskSettingFields, ownResource } from './own-settings-schema.ts';
 import { runbook } from './runbook-schema.ts';
+import { backupStores, inDomain } from './store-schema.ts';
 
 const GIGANTIC_MB = 1_048_576;
 const keysOf = <K extends string>(table: Record<K, unknown>) => Object.keys(table) as [K, ...K[]];
@@ -173,6 +174,7 @@ const host = z.strictObject({
   }),
   ...hostManagementFields,
   replicaServer,
+  inDomain,
 });
 
 const LETTER_ERROR = 'a drive letter from E to Z, or null, is needed';
@@ -478,6 +480,7 @@ export const datacenterFile = z.strictObject({
     .prefault({}),
   networks: listSchema(network, LIMITS.networks).default([]),
   ...siteFields,
+  backupStores,
   hosts: listSchema(host, LIMITS.hosts, 1),
   arrays: listSchema(array, LIMITS.arrays).default([]),
   pools: listSchema(pool, LIMITS.clusters).optional().meta({

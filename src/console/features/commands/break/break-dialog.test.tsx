@@ -66,7 +66,7 @@ it('given the reference, then a host is selected, with the time that people wait
 
 it.each([
   ['hyperconverged', 'A drive fails', 'The array fails'],
-  ['four-in-two-sites', 'A site is lost', 'A drive fails'],
+  ['four-in-two-sites', 'A site loses power', 'A drive fails'],
 ])('given %s, then one of six pictures is "%s", and none is "%s"', (name, shown, missing) => {
   opened(undefined, productDatacenter(name));
   expect([pictures().length, pictures().includes(shown), pictures().includes(missing)]).toEqual([

@@ -18,7 +18,7 @@ export type FaultForm = ActionForm & { fault: FaultKind };
 /** The commonest faults, in the order in which they get one of the six places. */
 export const PICTURED: Partial<Record<FaultKind, { title: string; part: SketchedPart }>> = {
   nodePowerLoss: { title: 'A host loses power', part: 'host' },
-  siteLoss: { title: 'A site is lost', part: 'site' },
+  siteLoss: { title: 'A site loses power', part: 'site' },
   driveFailure: { title: 'A drive fails', part: 'drive' },
   networkDown: { title: 'A switch fails', part: 'switch' },
   arrayDown: { title: 'The array fails', part: 'array' },

@@ -7,13 +7,15 @@ import { NO_POWER, withDetail } from '../predicate.ts';
 import type { Warning } from '../warnings.ts';
 import type { TextContext } from '../wording.ts';
 import type { WarningRows } from './row.ts';
+import type { Damage } from '../../backup/disaster.ts';
 
 /** Why a node whose cluster service runs, or keeps restarting, cannot join. */
 export type JoinObstacle = Extract<AbsentHost['why'], 'cutOff' | 'otherOs' | 'noDirectory' | 'noWitnessDisk'>;
 
 /** A host has at most one of these at a time. `off` stands for `noPower` and `shutDown` while a drill is unfinished. */
 export type HostState =
-  | { kind: 'noPower' | 'shutDown' | 'off' | 'shuttingDown' | 'restarting' }
+  | { kind: 'noPower'; damage?: Damage | undefined }
+  | { kind: 'shutDown' | 'off' | 'shuttingDown' | 'restarting' }
   | { kind: 'serviceStopping' | 'serviceStopped' }
   /** `isForced`: the node runs with forced quorum, apart from the nodes that have quorum. */
   | { kind: 'cutOff'; isForced: boolean }
@@ -34,8 +36,17 @@ const merelyOff = ({ host }: HostStateFinding): Partial<Warning> => ({
   action: { name: 'startHost', args: { host } },
 });
 
+const DAMAGED = {
+  destroyed: { text: 'is destroyed', ofSeveral: 'are destroyed' },
+  attacked: { text: 'was stopped by ransomware', ofSeveral: 'were stopped by ransomware' },
+};
+
 export const HOST_STATE_WARNINGS: WarningRows<HostStateFinding> = {
-  noPower: { phrase: () => ['serious', NO_POWER], inDrill: merelyOff, obvious: ['nodePowerLoss'] },
+  noPower: {
+    phrase: ({ damage }) => ['serious', damage ? DAMAGED[damage] : NO_POWER],
+    inDrill: merelyOff,
+    obvious: ['nodePowerLoss'],
+  },
   off: { phrase: () => ['warning', 'is not responding'], inDrill: 'shown' },
   shutDown: {
     phrase: () => ['note', { text: 'is shut down', ofSeveral: 'are shut down' }],

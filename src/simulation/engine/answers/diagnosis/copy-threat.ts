@@ -32,7 +32,7 @@ type KeptCopy = { vm: VmId; copy: VmCopy };
 export type CopyThreat = KeptCopy & { endsAt: SimMs; after: ReadWorld };
 
 export const encryptedIn = (world: ReadWorld): VmId[] =>
-  readAll(world.vms).flatMap((vm) => (isEncrypted(vm) ? vm.id : []));
+  readAll(world.vms).flatMap((vm) => (isEncrypted(vm) && !vm.loss ? vm.id : []));
 
 const cleanIn = (world: ReadWorld, vm: VmId): VmCopy[] =>
   Object.hasOwn(world.vms, vm) ? cleanCopiesOf(world, world.vms[vm]) : [];

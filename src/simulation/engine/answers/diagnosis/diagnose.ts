@@ -116,7 +116,9 @@ export const createDiagnoser = (): Diagnoser => {
     // or replace recovery points.
     const hasAged =
       last.clusters.some(({ stop }) => stop !== null) ||
-      last.machines.some(({ blocker }) => blocker.kind === 'encrypted') ||
+      last.machines.some(
+        ({ blocker }) => blocker.kind === 'encrypted' || ('step' in blocker && blocker.step === 'assessment'),
+      ) ||
       allOf(world.servers).some(({ reachableAt }) => since < reachableAt && reachableAt <= world.now);
     if (isUnchanged && !hasAged) return last;
     const next = forFrames(diagnoseAll(world, known, clusters));

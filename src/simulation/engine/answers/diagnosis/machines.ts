@@ -18,6 +18,7 @@ import { sumOf } from '../../../../lib/format/numbers.ts';
 import { freeMemoryMB } from '../../hardware/free-memory.ts';
 import { isEncrypted } from '../../../domain/machines/encryption.ts';
 import { encryptionOf, withBackups } from './own-copies.ts';
+import { lossBlockerOf } from './lost-files.ts';
 
 type Machine = ReadWorld['vms'][string];
 
@@ -42,6 +43,7 @@ const doingOf = (world: ReadWorld, { phase, migration, move, group, backupWork }
 };
 
 export const blockerOf = (world: ReadWorld, vm: Machine): Blocker => {
+  if (vm.loss) return lossBlockerOf(world, vm);
   if (isEncrypted(vm) && vm.backupWork?.stage !== 'writing') return encryptionOf(world, vm);
   const host = vmHost(vm.phase);
   const blocker = host === null ? stoppedBlocker(world, vm) : runningBlocker(world, vm, host);

@@ -229,6 +229,7 @@ export const timedActionOf = ({ at, name, args, fault }: RecoveryStep, nameOf: N
     ...('job' in args && { job: numberOf(args.job) }),
     ...('pause' in args && { pause: args.pause }),
     ...('backup' in args && { backup: args.backup }),
+    ...('pointAt' in args && { pointAt: args.pointAt }),
   } as TimedAction;
 };
 

@@ -8,6 +8,7 @@ import { unallocatedMB } from '../../hardware/new-lun.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { poolsIn } from '../../hardware/pools.ts';
 import { isEncrypted } from '../../../domain/machines/encryption.ts';
+import { recoveryEndsAt } from '../../manage/recovery/queues.ts';
 
 const GB = 1_024;
 
@@ -27,14 +28,14 @@ export const extensionOf = (world: ReadWorld, lun: LunId): PlanAction | null => 
 };
 
 /**
- * Returns when the last transfer or repair that a virtual machine is waiting for ends at its current rate, or 0 if
+ * Returns when the last transfer or repair that a virtual machine is waiting for ends at its current rate, or a stage of a recovery from a disaster; 0 if
  * there is none.
  */
 export const movesEndAt = (world: ReadWorld): SimMs => {
   // With all servers present, an offline volume comes back when its repair ends.
   const isAwaited = (lun: LunId) => world.luns[lun].inPool!.state === 'detached';
   let last = Math.max(
-    0,
+    world.nextId.recovery ? recoveryEndsAt(world) : 0,
     ...poolsIn(world).map(({ luns, pool }) => (luns.some(isAwaited) && pool.healthyAt) || 0),
   );
   for (const id in world.flows) {

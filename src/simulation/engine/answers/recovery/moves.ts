@@ -180,7 +180,7 @@ export const actionFor = (world: ReadWorld, vm: Machine, blocker: Blocker): Plan
 };
 
 /** Quorum is forced on the node with the newest copy of the cluster database, so that the fewest changes are lost. */
-const forceOf = (world: ReadWorld, id: ClusterId): PlanAction | null => {
+export const forceOf = (world: ReadWorld, id: ClusterId): PlanAction | null => {
   const { stop, absent } = diagnoseStopped(world, id);
   const isBooting = absent.some(({ host }) => hostAbsence(world, host) === 'booting');
   if (stop.lacks === 'time' || stop.controllers !== null || isBooting) return null;

@@ -1,7 +1,8 @@
 /**
  * Finds a recovery plan on demand by playing copies of the datacenter. It first repairs everything and takes the action
  * for each blocker (`moves.ts`), which shows what can come back. Steps that risk data are tried only if something stays
- * down. It then drops repairs and steps one by one, as long as the result stays as good.
+ * down. It then drops repairs and steps one by one, as long as the result stays as good. After a disaster,
+ * it plays once (`disaster-play.ts`).
  *
  * The work is limited in queue entries and not in time, so that every computer finds the same plan. `plan.test.ts`
  * checks plans on random histories.
@@ -37,6 +38,8 @@ import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import { isEncrypted } from '../../../domain/machines/encryption.ts';
 import { cleanCopiesOf } from '../../manage/copies.ts';
 import { threatsOf } from '../diagnosis/copy-threat.ts';
+import { isInDisaster } from './disaster-steps.ts';
+import { leftOffIn, recoverFromDisaster } from './disaster-play.ts';
 
 /** The budget of queue entries for all plays of a plan. */
 const MAX_WORK = 250_000;
@@ -382,12 +385,41 @@ function* stoppedOnPurpose(world: World): Sliced<VmId[]> {
 const hasFailedSince = (vm: Vm | undefined, at: SimMs): boolean =>
   vm !== undefined && [stopOf(vm), ...pastStopsOf(vm)].some((it) => it && !it.planned && it.from > at);
 
+/** `best`: the play with all repairs. `untouched`: the play without any step, if it was needed. */
+type Plays = { outcome: RehearsalOutcome; best: RehearsalOutcome; untouched: RehearsalOutcome | null };
+
+function* shortestPlay(
+  world: World,
+  keptDown: readonly VmId[],
+  needed: readonly VmId[],
+): Sliced<Plays | null> {
+  const planner = new Planner(world, new Set(keptDown));
+  const first = yield* bestAttempt(planner, world, needed);
+  if (first === null) return null;
+  const best = yield* orWithOlderCopies(planner, first);
+  const short = yield* withFewSteps(planner, yield* withFewRepairs(planner, world, best));
+  const outcome = yield* withLateStarts(planner, yield* withoutAutomatic(planner, short));
+  const untouched = outcome.steps.length === 0 ? null : yield* planner.follow([], world.now);
+  return { outcome, best: best.outcome, untouched };
+}
+
+function* afterDisaster(world: World, keptDown: readonly VmId[]): Sliced<Plays> {
+  const play = new Rehearsal(world, new Set(keptDown));
+  yield* recoverFromDisaster(play);
+  const outcome = play.outcome();
+  return { outcome, best: outcome, untouched: null };
+}
+
 /** `needed` lists virtual machines to bring back even though they were stopped on purpose. */
 export function* planRecovery(world: World, needed: readonly VmId[] = []): Sliced<RecoveryPlan> {
   const { now: at } = world;
   const { clusters, machines } = diagnose(world);
   yield;
-  const keptDown = (yield* stoppedOnPurpose(world)).filter((vm) => !needed.includes(vm));
+  const isDisaster = isInDisaster(world);
+  const stopped = isDisaster
+    ? sortedIds([...stoppedIn(world), ...leftOffIn(world)])
+    : yield* stoppedOnPurpose(world);
+  const keptDown = stopped.filter((vm) => !needed.includes(vm));
   const nothing = {
     at,
     isTried: true,
@@ -407,21 +439,17 @@ export function* planRecovery(world: World, needed: readonly VmId[] = []): Slice
     isFailingOver: false,
     leftAlone: [],
   };
-  const planner = new Planner(world, new Set(keptDown));
-  const first = yield* bestAttempt(planner, world, needed);
-  if (first === null) return { ...nothing, isTried: false };
-  const best = yield* orWithOlderCopies(planner, first);
-  const short = yield* withFewSteps(planner, yield* withFewRepairs(planner, world, best));
-  const outcome = yield* withLateStarts(planner, yield* withoutAutomatic(planner, short));
+  const found = yield* isDisaster ? afterDisaster(world, keptDown) : shortestPlay(world, keptDown, needed);
+  if (found === null) return { ...nothing, isTried: false };
+  const { outcome, best, untouched } = found;
   const { steps, down, hit } = outcome;
-  const untouched = steps.length === 0 ? null : yield* planner.follow([], at);
   const back = sortedIds(hit).filter((vm) => !down.has(vm));
   const isFailingOver = Object.values(world.sites).some(({ failover }) => failover?.endedAt === null);
   const isBusy =
     Object.values(outcome.world.clusters).some(({ updateRun }) => updateRun) ||
     runningJobs(world).some(({ kind }) => kind === 'evacuateNode');
   const isOfWork = isBusy && [...outcome.noticed].every((vm) => !hasFailedSince(outcome.world.vms[vm], at));
-  const lost = isFailingOver ? HEALTHY : lostIn(outcome, best.outcome);
+  const lost = isFailingOver ? HEALTHY : lostIn(outcome, best);
   const explained = new Set(lost.machines.flatMap(({ vms }) => vms));
   const stuck = new Set(machines.filter(isProblem).flatMap(({ vms }) => vms));
   return {

@@ -121,17 +121,11 @@ export type RecoveryOptions = {
   mayUseOlderCopy?: boolean;
 };
 
-export function* improvise(
-  play: Rehearsal,
-  { repairs, mayRiskData, mayUseOlderCopy }: RecoveryOptions,
-  limits: PlayLimits,
-): Sliced<void> {
+/** Returns a function that takes the action which the blocker of a machine calls for, a few times at most. */
+export const helperOf = (play: Rehearsal, mayRiskData: boolean) => {
   const { world } = play;
-  const from = world.now;
   const [otherTries, stepsToCopy] = [new Map<VmId, number>(), new Map<VmId, number>()];
-  let waiting = repairs.toSorted((a, b) => urgencyOf(world, b) - urgencyOf(world, a));
-  let seenNextEventId = 0;
-  const help = (id: VmId, lastResortFor: ReturnType<typeof lastResortsIn>): void => {
+  return (id: VmId, lastResortFor: ReturnType<typeof lastResortsIn>): void => {
     const vm = world.vms[id];
     const [tries, max] = isEncrypted(vm) ? [stepsToCopy, MAX_STEPS_TO_COPY] : [otherTries, MAX_TRIES];
     const count = tries.get(id) ?? 0;
@@ -141,6 +135,18 @@ export function* improvise(
     const action = actionFor(world, vm, blocker) ?? (mayRiskData ? lastResortFor(vm, blocker) : null);
     if (action !== null && play.take(action)) tries.set(id, count + 1);
   };
+};
+
+export function* improvise(
+  play: Rehearsal,
+  { repairs, mayRiskData, mayUseOlderCopy }: RecoveryOptions,
+  limits: PlayLimits,
+): Sliced<void> {
+  const { world } = play;
+  const from = world.now;
+  const help = helperOf(play, mayRiskData);
+  let waiting = repairs.toSorted((a, b) => urgencyOf(world, b) - urgencyOf(world, a));
+  let seenNextEventId = 0;
   const isEarly = (repair: PlanAction): boolean =>
     repair.name === 'startVm'
       ? awaitsEmptyHost(world, repair.args.vm)

@@ -33,6 +33,7 @@ import { MOMENT_MS, SLACK_MS } from './plan.ts';
 import { isOfSite, nextPollAt } from './plays.ts';
 import { CALM_MS, TIMEOUT_MS, Rehearsal } from './rehearsal.ts';
 import { isAwayFromHome } from '../../../domain/array-replication/replication.ts';
+import { isInDisaster } from './disaster-steps.ts';
 
 /** The budget of queue entries for one play. */
 const MAX_WORK = 50_000;
@@ -82,9 +83,9 @@ class Protector {
 
   constructor(world: World, plan: RecoveryPlan, from: SimMs, hopeless: ReadonlySet<string>) {
     const suspects = suspectsIn(world);
-    this.play = new Rehearsal(world, new Set(plan.keptDown), (changed) =>
-      updateSuspects(suspects, this.play.world, changed),
-    );
+    this.play = new Rehearsal(world, new Set(plan.keptDown), {
+      watch: (changed) => updateSuspects(suspects, this.play.world, changed),
+    });
     this.#suspects = suspects;
     this.plan = plan;
     this.from = from;
@@ -355,7 +356,8 @@ export function* withProtection(world: World, first: RecoveryPlan): Sliced<Whole
   const warnings = warningsIn(world);
   const hasWork =
     first.steps.length + first.leftAlone.length > 0 || warnings.some(({ isIntended }) => !isIntended);
-  const eager = first.isTried && hasWork ? yield* soonest(world, first) : null;
+  // After a disaster, protection is the matter of the next plan.
+  const eager = first.isTried && hasWork && !isInDisaster(world) ? yield* soonest(world, first) : null;
   const plan = eager?.plan ?? first;
   if (eager === null) {
     const protection = {

@@ -1,5 +1,5 @@
 /** Plays a copy of the datacenter, and records when each virtual machine is available. */
-import { sameFault } from '../../../domain/faults.ts';
+import { sameFault, type Fault } from '../../../domain/faults.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import { isStored, type PlanStep, type RecoveryAction } from '../../../domain/outages/recovery-plan.ts';
 import { MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
@@ -15,6 +15,7 @@ import type { World } from '../../kernel/world.ts';
 import { wiring } from '../../wiring/wiring.ts';
 import { movesEndAt } from './more-space.ts';
 import { encryptedIn, threatsOf } from '../diagnosis/copy-threat.ts';
+import type { RandomSource } from '../../kernel/kernel.ts';
 
 /**
  * A virtual machine counts as back if it stays available this long. That is longer than it takes the cluster to find any
@@ -43,30 +44,44 @@ export type RehearsalOutcome = {
 
 type Change = { at: SimMs; vm: VmId; isDown: boolean };
 
+const apply = (down: Set<VmId>, { vm, isDown }: Change): void =>
+  void (isDown ? down.add(vm) : down.delete(vm));
+
 /** Returns the earliest time from which the fewest virtual machines are down throughout the calm period. */
 const bestPeriod = (from: SimMs, first: readonly VmId[], changes: readonly Change[], end: SimMs) => {
   const down = new Set(first);
-  const hit = new Set(first);
-  let best: Pick<RehearsalOutcome, 'at' | 'down' | 'hit'> | null = null;
+  let best = { at: from, past: 0, count: Infinity, falling: new Set<VmId>() };
   for (let i = 0, at = from; at + CALM_MS <= end; at = changes[i]?.at ?? Infinity) {
-    for (; changes[i]?.at === at; i += 1) {
-      const { vm, isDown } = changes[i];
-      if (isDown) hit.add(vm);
-      if (isDown) down.add(vm);
-      else down.delete(vm);
-    }
-    if (best !== null && down.size >= best.down.size) continue;
-    const within = new Set(down);
-    for (let k = i; changes[k]?.at <= at + CALM_MS; k += 1) if (changes[k].isDown) within.add(changes[k].vm);
-    if (best === null || within.size < best.down.size) best = { at, down: within, hit: new Set(hit) };
+    for (; changes[i]?.at === at; i += 1) apply(down, changes[i]);
+    if (down.size >= best.count) continue;
+    const falling = new Set<VmId>();
+    for (let k = i; changes[k]?.at <= at + CALM_MS; k += 1)
+      if (changes[k].isDown && !down.has(changes[k].vm)) falling.add(changes[k].vm);
+    if (down.size + falling.size < best.count)
+      best = { at, past: i, count: down.size + falling.size, falling };
   }
-  return best!;
+  // The sets are built once, since a recovery can improve on its best period with each of thousands of machines.
+  const past = changes.slice(0, best.past);
+  const then = new Set(first);
+  for (const change of past) apply(then, change);
+  const hit = new Set([...first, ...past.flatMap(({ vm, isDown }) => (isDown ? vm : []))]);
+  return { at: best.at, down: then.union(best.falling), hit };
+};
+
+type RehearsalOptions = {
+  /** Is called with the changed records after each event or action. */
+  watch?: (changed: Changed) => void;
+  chance?: RandomSource | undefined;
+  /** Strikes before the play begins. */
+  fault?: Fault;
 };
 
 export class Rehearsal {
   readonly world: World;
   /** The unavailable virtual machines, except those that are left alone. */
   readonly down: Set<VmId>;
+  /** Those of them that have not lost their files. */
+  readonly downWithFiles: Set<VmId>;
   readonly #engine: Engine;
   readonly #start: { at: SimMs; seq: number; down: VmId[] };
   readonly #leftAlone: ReadonlySet<VmId>;
@@ -77,14 +92,16 @@ export class Rehearsal {
   readonly #wasBack = new Set<VmId>();
   #progressAt: SimMs;
 
-  /** `watch` is called with the changed records after each event or action. */
-  constructor(world: World, leftAlone: ReadonlySet<VmId>, watch?: (changed: Changed) => void) {
+  constructor(before: World, leftAlone: ReadonlySet<VmId>, { watch, chance, fault }: RehearsalOptions = {}) {
     this.#watch = watch;
-    this.#engine = engineOn(lazyCopy(world), wiring, () => lazyEngineParts);
+    this.#engine = engineOn(lazyCopy(before), wiring, () => lazyEngineParts, chance);
     this.world = this.#engine.world;
+    if (fault) this.#engine.order('injectFault', { fault });
+    const world = fault ? this.world : before;
     this.#leftAlone = leftAlone;
     this.#encrypted = encryptedIn(world);
     this.down = new Set(unavailableIn(world).filter((vm) => !leftAlone.has(vm)));
+    this.downWithFiles = new Set([...this.down].filter((vm) => !world.vms[vm].loss));
     this.#start = { at: world.now, seq: world.nextSeq, down: [...this.down] };
     this.#progressAt = Math.max(world.now, movesEndAt(world));
   }
@@ -122,11 +139,13 @@ export class Rehearsal {
 
   downAt(time: SimMs): Set<VmId> {
     const down = new Set(this.#start.down);
-    for (const { at, vm, isDown } of this.#changes)
-      if (at <= time)
-        if (isDown) down.add(vm);
-        else down.delete(vm);
+    for (const change of this.#changes) if (change.at <= time) apply(down, change);
     return down;
+  }
+
+  /** Returns when each virtual machine last became available. */
+  lastReturns(): Map<VmId, SimMs> {
+    return new Map(this.#changes.flatMap(({ vm, at, isDown }) => (isDown ? [] : [[vm, at] as const])));
   }
 
   /** Returns which virtual machines went down, and when. A live migration is too short to count. */
@@ -173,10 +192,11 @@ export class Rehearsal {
     this.#watch?.(changed);
     for (const vm of changed.vms ?? []) {
       const isDown = !isServing(vm);
-      if (isDown === this.down.has(vm.id) || this.#leftAlone.has(vm.id)) continue;
+      if (this.#leftAlone.has(vm.id)) continue;
+      apply(this.downWithFiles, { at, vm: vm.id, isDown: isDown && !vm.loss });
+      if (isDown === this.down.has(vm.id)) continue;
       this.#changes.push({ at, vm: vm.id, isDown });
-      if (isDown) this.down.add(vm.id);
-      else this.down.delete(vm.id);
+      apply(this.down, { at, vm: vm.id, isDown });
       // A machine that fails and recovers repeatedly does not count as progress.
       if (isDown || this.#wasBack.has(vm.id)) continue;
       this.#wasBack.add(vm.id);

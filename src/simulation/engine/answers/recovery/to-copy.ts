@@ -11,7 +11,11 @@ import { forcedFailoverOf } from '../../manage/sites/scope.ts';
 type Machine = ReadWorld['vms'][string];
 
 /** Returns the action that replaces the virtual machine's data with a backup, a checkpoint or its other copy. */
-export const restoreOf = ({ id: vm }: Machine, { backup, checkpoint, point = 0 }: VmCopy): PlanAction => {
+export const restoreOf = (
+  { id: vm }: Machine,
+  { at, backup, store, checkpoint, point = 0 }: VmCopy,
+): PlanAction => {
+  if (store) return { name: 'restoreVm', args: { vm, lun: null, newLunMB: null, store, pointAt: at } };
   if (backup !== undefined) return { name: 'restoreVm', args: { vm, lun: null, newLunMB: null, backup } };
   return checkpoint === undefined
     ? { name: 'failOverVm', args: { vm, point } }
@@ -21,7 +25,9 @@ export const restoreOf = ({ id: vm }: Machine, { backup, checkpoint, point = 0 }
 /** Returns the copy that a step restores, if it does and the copy exists now. */
 export const copyRestoredBy = (world: ReadWorld, step: RecoveryStep): VmCopy | undefined => {
   if (step.name === 'restoreVm')
-    return copiesOf(world, world.vms[step.args.vm], ['backup']).find((it) => it.backup === step.args.backup);
+    return copiesOf(world, world.vms[step.args.vm], ['backup']).find(({ at, backup, store }) =>
+      store ? store === step.args.store && at === step.args.pointAt : backup === step.args.backup,
+    );
   if (step.name === 'restoreCheckpoint')
     return copiesOf(world, world.vms[step.args.vm], ['checkpoint']).find(
       (it) => it.checkpoint === step.args.checkpoint,

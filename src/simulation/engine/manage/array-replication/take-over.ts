@@ -16,6 +16,7 @@ import { formerLag, arrayFlaws, arrayLag } from '../copy-loss.ts';
 import { chartKey, settleReplication, updateReplicationState } from './update.ts';
 import { fullCopyMB, replicatedLuns, replicationOf } from '../../hardware/array-pair.ts';
 import { isAwayFromHome } from '../../../domain/array-replication/replication.ts';
+import { followCopy, machinesWithDataOn } from '../../hyperv/lost-files.ts';
 
 /** Makes a scheduled replication take a snapshot now, as it does before a planned failover. */
 export const sendNow = (ctx: Ctx, source: ArrayId): void => {
@@ -83,6 +84,7 @@ export const makeWritable = (ctx: Ctx, source: ArrayId, cause: CauseId): Takeove
     : copyLossText(loss);
   const data = { source: world.arrays[source].name, luns: luns.length, lost, workLostMs: lag.workLostMs };
   const eventId = ctx.emit('copyMadeWritable', { array: before.to }, { data, cause });
+  for (const vm of machinesWithDataOn(world, before.to)) if (world.vms[vm].loss) followCopy(ctx, vm, eventId);
   arrayChanged(ctx, before.to, eventId);
   return { luns, ...loss, eventId };
 };

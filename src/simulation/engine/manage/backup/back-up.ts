@@ -47,6 +47,7 @@ import {
   startBackupCopy,
   updateBackupWork,
   whyHostFails,
+  checkStoreReached,
 } from './work.ts';
 import { formatDuration } from '../../../../lib/format/format.ts';
 
@@ -105,6 +106,7 @@ export const checkBackup = (world: ReadWorld, id: VmId): CheckResult =>
       const { name, goingDown, id: host } = world.hosts[owningHostOf(world, id)!];
       if (goingDown !== null) return refuse('host-going-down', 'vm', { host: name });
       return checkInOrder(
+        () => checkStoreReached(world, { host }),
         ...sharedVolumesOf(world, world.vms[id]).map((lun) => () => checkCanCoordinate(world, lun, host)),
       );
     },

@@ -20,15 +20,26 @@ import type { Machine } from '../moving/route.ts';
 import { refuse } from '../../checks/command-rule.ts';
 import { checkBackup, sharedVolumesOf, SNAPSHOT_MS, whySaved, whyUnprepared } from './back-up.ts';
 import { checkRestore, isInPlace, planRestore } from './restore.ts';
-import { backupMB, STREAM_MBS } from './work.ts';
+import { backupMB, streamMBs } from './work.ts';
 import { copyName } from '../../../domain/backup/copy-text.ts';
 import { isEncrypted } from '../../../domain/machines/encryption.ts';
 import { copiesOf, datedClockIn, encryptedCopyText } from '../copies.ts';
 import type { QueryArgs } from '../../../protocol/queries.ts';
+import { chosenPoint } from './points.ts';
+import type { RestorePoint } from '../../../domain/backup/disaster.ts';
 
-const copyText = (world: ReadWorld, vm: Machine, host: HostId, direction: 'read' | 'write'): string => {
+const copyText = (
+  world: ReadWorld,
+  vm: Machine,
+  host: HostId,
+  direction: 'read' | 'write',
+  point?: RestorePoint,
+): string => {
   const megabytes = backupMB(world, vm);
-  const rate = Math.min(STREAM_MBS / SECOND, pathRate(world, host, world.luns[vm.luns[0]], direction));
+  const rate = Math.min(
+    streamMBs(world, { host, point }) / SECOND,
+    pathRate(world, host, world.luns[vm.luns[0]], direction),
+  );
   const ms = megabytes / rate + (direction === 'read' ? SNAPSHOT_MS : 0);
   return `${world.hosts[host].name} copies ${formatMB(megabytes / timingOf(world).megabytesPerMiB)} in about ${approximateTimeText(ms)}`;
 };
@@ -64,8 +75,13 @@ const backupText = (world: ReadWorld, vm: Machine, keep = vm.keepBackups ?? DEFA
 
 const restoreText = (world: ReadWorld, vm: Machine, number: number | undefined): string => {
   const choice = { vm: vm.id, lun: null, newLunMB: null };
-  const backup = copiesOf(world, vm, ['backup']).find((it) => number === undefined || it.backup === number)!;
+  const point = chosenPoint(world, vm, { backup: number })!;
+  const backup = copiesOf(world, vm, ['backup']).find(
+    (it) => it.at === point.at && it.backup === point.backup,
+  )!;
   if (!backup.isClean) return encryptedCopyText(world, vm, backup);
+  if (vm.loss)
+    return `A restore loses ${copyLossText(backup)}. It begins as soon as a host has room for ${vm.name}.`;
   return sentences(
     isInPlace(world, choice) && `The files of ${vm.name} are not lost, and the backup will replace them.`,
     `A restore loses ${copyLossText(backup)}${vm.phase.kind === 'saved' ? ', and the saved state' : ''}.`,
@@ -73,7 +89,7 @@ const restoreText = (world: ReadWorld, vm: Machine, number: number | undefined):
       (lun) =>
         `The backup does not contain the pass-through disk ${world.luns[lun].name}, which stays as it is now.`,
     ),
-    `${copyText(world, vm, planRestore(world, choice).to, 'write')}; then ${vm.name} boots.`,
+    `${copyText(world, vm, planRestore(world, choice).to, 'write', point)}; then ${vm.name} boots.`,
   );
 };
 

@@ -4,6 +4,7 @@ import type { LunId } from '../../../domain/ids.ts';
 import { passThroughLuns } from '../../../domain/machines/virtual-disks.ts';
 import { isServed } from '../../hardware/lun-access.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
+import { bestPointOf } from './points.ts';
 
 type Machine = ReadWorld['vms'][string];
 
@@ -22,9 +23,9 @@ export const isLoss = (obstacle: Obstacle): boolean =>
  * Whether repairing a destroyed array restores the virtual machine from its backup, because no other array has a
  * complete copy (R-617).
  */
-export const returnsFromBackup = (world: ReadWorld, { lastBackup, luns }: Machine): boolean =>
-  lastBackup !== null &&
-  luns.some((lun) => {
+export const returnsFromBackup = (world: ReadWorld, vm: Machine): boolean =>
+  (vm.lastBackup !== null || bestPointOf(world, vm) !== null) &&
+  vm.luns.some((lun) => {
     const it = world.arrays[world.luns[lun].array].replication;
     return !it || it.suspended || it.backlog.resyncMB > 0 || it.skipped.includes(lun);
   });

@@ -48,10 +48,14 @@ import {
   startBackupCopy,
   updateBackupWork,
   whyHostFails,
+  checkStoreReached,
 } from './work.ts';
 import { bestBackupOf } from '../copies.ts';
 import { restoreLossMs } from '../discarded-work.ts';
 import { ENCRYPTED_COPY, UNREADABLE } from '../../../domain/machines/encryption.ts';
+import { backupAt, bestPointOf, chosenPoint } from './points.ts';
+import { checkNeedsFiles, openQueue } from '../recovery/orders.ts';
+import { savedAt } from '../../../domain/connect/note.ts';
 
 /** The files are placed as in a move to another LUN on the same host. */
 const asMove = ({ vm, lun, newLunMB }: ActionArgs['restoreVm']) => ({
@@ -71,27 +75,41 @@ export const isInPlace = (world: ReadWorld, { vm, lun, newLunMB }: ActionArgs['r
   (lun === null || world.vms[vm].luns.includes(lun)) &&
   !hasLostFiles(world, world.vms[vm]);
 
-const checkCanBeReplaced = (world: ReadWorld, machine: Machine, backup: number | undefined): CheckResult => {
-  const { name: vm, lastBackup, phase } = machine;
-  if (lastBackup === null) return refuse('no-backup', 'vm', { vm });
-  if (!chosenBackup(machine, backup)) {
-    const numbers = backupsOf(machine).map(numberOfBackup).join(', ');
-    return refuse('no-such-backup', 'backup', { vm, backup: backup!, numbers });
+const checkHasPoint = (world: ReadWorld, machine: Machine, choice: ActionArgs['restoreVm']): CheckResult => {
+  const { name: vm, lastBackup, loss } = machine;
+  const { backup, store } = choice;
+  if (store && !Object.hasOwn(world.stores, store)) return refuse('unknown-store', 'store', { id: store });
+  const point = chosenPoint(world, machine, choice);
+  if (point) {
+    // After a disaster, only a point of a store brings a pass-through disk back.
+    const lost = loss ? point.backup && passThroughLuns(machine).at(0) : lostPassThrough(world, machine);
+    return lost ? refuse('backup-pass-through', 'vm', { vm, lun: world.luns[lost].name }) : null;
   }
-  const lost = lostPassThrough(world, machine);
-  if (lost) return refuse('backup-pass-through', 'vm', { vm, lun: world.luns[lost].name });
+  if (store) return refuse('no-such-point', 'pointAt', { vm, store: world.stores[store].name });
+  if (lastBackup === null) return refuse(loss ? 'no-surviving-backup' : 'no-backup', 'vm', { vm });
+  const numbers = backupsOf(machine).map(numberOfBackup).join(', ');
+  return refuse('no-such-backup', 'backup', { vm, backup: backup!, numbers });
+};
+
+const checkHasStopped = (world: ReadWorld, machine: Machine): CheckResult => {
+  const { name: vm, phase } = machine;
   if (!isActive(phase)) return null;
   const because = hasLostFiles(world, machine) ? 'restore-while-running' : 'restore-not-needed';
   return refuse(because, 'vm', { vm, state: vmStatus(phase) });
 };
 
+const checkPlaceIsOpen = ({ lun, newLunMB }: ActionArgs['restoreVm']): CheckResult =>
+  (lun ?? newLunMB) === null ? null : refuse('restore-finds-room', lun === null ? 'newLunMB' : 'lun', {});
+
 export const checkRestore = (world: ReadWorld, choice: ActionArgs['restoreVm']): CheckResult => {
   const unknown = checkNames(world, asMove(choice));
   if (unknown) return unknown;
   const vm = world.vms[choice.vm];
+  const ofPoint = checkChoice(vm, asMove(choice)) ?? checkHasPoint(world, vm, choice);
+  if (vm.loss) return ofPoint ?? checkNeedsFiles(world, vm.id, 'vm') ?? checkPlaceIsOpen(choice);
   return (
-    checkChoice(vm, asMove(choice)) ??
-    checkCanBeReplaced(world, vm, choice.backup) ??
+    ofPoint ??
+    checkHasStopped(world, vm) ??
     checkVmCommand(
       world,
       vm.id,
@@ -101,6 +119,8 @@ export const checkRestore = (world: ReadWorld, choice: ActionArgs['restoreVm']):
         const plan = planRestore(world, choice);
         const refusal = checkHostInService(world, vm, plan.to, plan.clustered);
         if (refusal) return { ...refusal, field: 'vm' };
+        const ofStore = checkStoreReached(world, { host: plan.to, point: chosenPoint(world, vm, choice)! });
+        if (ofStore) return ofStore;
         return isInPlace(world, choice) ? checkFilesReached(world, vm.id) : checkCopy(world, vm, plan);
       },
     )
@@ -114,6 +134,8 @@ export const restoreVm: CommandRule<'restoreVm'> = (ctx, choice) => {
   const refusal = checkRestore(world, choice);
   if (refusal) return refusal;
   const vm = world.vms[choice.vm];
+  const point = chosenPoint(world, vm, choice)!;
+  if (vm.loss) return { ok: true, value: { job: openQueue(ctx, [{ vm: vm.id, point }]) } };
   const plan = planRestore(world, choice);
   const { cause, job } = accept(ctx, 'restoreVm', { vm: vm.id, steps: STEPS });
   const resumes = vm.resource !== null && world.resources[vm.resource].wanted;
@@ -128,7 +150,8 @@ export const restoreVm: CommandRule<'restoreVm'> = (ctx, choice) => {
     lun,
     reservedMB,
     ...(choice.backup && { backup: choice.backup }),
-    workLostMs: restoreLossMs(world, vm, chosenBackup(vm, choice.backup)!),
+    ...(point.backup === undefined && { point }),
+    workLostMs: restoreLossMs(world, vm, point),
   };
   const data = { megabytes: Math.round(backupMB(world, vm)) };
   startBackupCopy(
@@ -147,17 +170,29 @@ const dropLun = (ctx: Ctx, id: LunId, cause: CauseId): void => {
 };
 
 /** Switches the virtual machine to the new LUN. Its cluster disks change too, so it leaves the cluster and rejoins. */
-const changeLun = (ctx: Ctx, id: VmId, { host, lun, reservedMB }: BackupWork, cause: CauseId): void => {
+export const changeLun = (
+  ctx: Ctx,
+  id: VmId,
+  {
+    host,
+    lun,
+    reservedMB,
+    clustered,
+  }: Pick<BackupWork, 'host' | 'lun' | 'reservedMB'> & { clustered: boolean },
+  cause: CauseId,
+): void => {
   const settings = roleSettingsOf(ctx.world, id);
-  const emptied = lunsOwnedBy(ctx.world, [id]).filter((it) => !ctx.world.luns[it].passThrough);
+  const emptied = lunsOwnedBy(ctx.world, [id]).filter(
+    (it) => !ctx.world.luns[it].passThrough && !ctx.world.luns[it].replicas,
+  );
   leaveCluster(ctx, id, cause);
   releaseSpace(ctx, id, lun!, reservedMB, cause);
   switchFiles(ctx, id, lun!, cause);
   for (const it of emptied) dropLun(ctx, it, cause);
   Object.assign(ctx.edit('vms', id), { lastHost: host, lastFact: cause });
-  if (!settings) return;
+  if (!clustered) return;
   joinCluster(ctx, id, cause);
-  applySettings(ctx, id, settings, cause);
+  if (settings) applySettings(ctx, id, settings, cause);
 };
 
 /** Resets the virtual machine to the state of a backup, in a single instant. */
@@ -185,15 +220,24 @@ const rewind = (ctx: Ctx, id: VmId, backup: Backup, lun: BackupWork['lun']): Cau
 export const refillArray: Rule<'array'> = (ctx, { array }) => {
   const { world } = ctx;
   for (const vm of machinesOnLuns(world, world.arrays[array].luns))
-    if (returnsFromBackup(world, vm) && !vm.backupWork)
-      rewind(ctx, vm.id, chosenBackup(vm, bestBackupOf(world, vm)?.backup)!, null);
+    if (returnsFromBackup(world, vm) && !vm.backupWork && !vm.loss) {
+      const point =
+        bestPointOf(world, vm) ?? chosenPoint(world, vm, { backup: bestBackupOf(world, vm)?.backup })!;
+      rewind(ctx, vm.id, backupAt(world, vm, point)!, null);
+    }
 };
 
 const arrive = (ctx: Ctx, id: VmId, work: BackupWork): void => {
   const { world } = ctx;
   const { job, lun } = work;
-  const eventId = rewind(ctx, id, chosenBackup(world.vms[id], work.backup)!, lun);
-  if (lun !== null) changeLun(ctx, id, work, eventId);
+  const vm = world.vms[id];
+  // A point that the retention removes meanwhile is still read to its end.
+  const backup = work.point
+    ? { at: work.point.at, note: savedAt(vm.note, work.point.at) }
+    : chosenBackup(vm, work.backup);
+  if (!backup) return giveUp(ctx, id, 'its backup was lost');
+  const eventId = rewind(ctx, id, backup, lun);
+  if (lun !== null) changeLun(ctx, id, { ...work, clustered: world.vms[id].group !== null }, eventId);
   completeStep(ctx, job, eventId);
   updateBackupWork(ctx, id, {
     stage: 'starting',

@@ -15,9 +15,8 @@ import { releaseSpace } from '../moving/files.ts';
 import type { Machine } from '../moving/route.ts';
 import { storedMB } from '../moving/storage.ts';
 import { endJob } from '../../vmm/job.ts';
-
-/** Our assumption for one stream to or from a backup server of 2008, MB/s. */
-export const STREAM_MBS = 40;
+import { firstStoreOf, reachesStore, storeMBs } from '../../hardware/stores.ts';
+import { refuse, type CheckResult } from '../../checks/command-rule.ts';
 
 /** The size of a backup (virtual hard disks and checkpoints) in MB (10^6 bytes). */
 export const backupMB = (world: ReadWorld, vm: Machine): number =>
@@ -52,11 +51,26 @@ export const scheduleBackupPoll = (ctx: Ctx, vm: VmId, cause = ctx.cause): void 
 const lunsOf = ({ luns, backupWork }: Machine): readonly LunId[] =>
   backupWork!.lun ? [backupWork!.lun] : luns;
 
+/** The store that a job reads from or writes to; undefined while the datacenter has none. */
+const storeOfWork = (world: ReadWorld, { point }: Pick<BackupWork, 'point'>) =>
+  point?.store ? world.stores[point.store] : firstStoreOf(world);
+
+/** The rate of a backup or a restore on a host in MB/s, before the storage limits it. */
+export const streamMBs = (world: ReadWorld, work: Pick<BackupWork, 'host' | 'point'>): number =>
+  storeMBs(world, world.hosts[work.host].site, storeOfWork(world, work));
+
+/** All copies to and from a store share its rate. */
+const storeLinks = (world: ReadWorld, work: BackupWork): string[] => {
+  const store = storeOfWork(world, work);
+  return store ? [`${store.id}|copy`] : [];
+};
+
 const routeOf = (world: ReadWorld, vm: Machine) => {
   const { host, stage } = vm.backupWork!;
   const luns = lunsOf(vm).map((id) => world.luns[id]);
   return {
     links: [
+      ...storeLinks(world, vm.backupWork!),
       ...new Set(luns.flatMap((it) => transferPath(world, host, it, stage === 'writing' ? 'write' : 'read'))),
     ],
     stalled: luns.some((it) => isStalled(world, host, it)),
@@ -65,13 +79,18 @@ const routeOf = (world: ReadWorld, vm: Machine) => {
 
 export const startBackupCopy = (ctx: Ctx, id: VmId, cause: CauseId): void => {
   const vm = ctx.world.vms[id];
+  // A store cannot be changed while it is in use, so an idle link only needs its present rate.
+  for (const key of storeLinks(ctx.world, vm.backupWork!)) {
+    const link = (ctx.world.links[key] ??= { capacity: 0, flows: [], throughput: null });
+    link.capacity = storeOfWork(ctx.world, vm.backupWork!)!.restoreMBs / SECOND;
+  }
   const flow = startFlow(ctx, {
     kind: 'backup',
     vm: id,
     host: vm.backupWork!.host,
     lun: lunsOf(vm)[0],
     total: backupMB(ctx.world, vm),
-    cap: STREAM_MBS / SECOND,
+    cap: streamMBs(ctx.world, vm.backupWork!) / SECOND,
     ...routeOf(ctx.world, vm),
     next: 'backup.copied',
     cause,
@@ -96,11 +115,24 @@ export const updateCopy = (ctx: Ctx, vm: Machine): void => {
 
 /** Why a host cannot continue the job, as a clause; null if it can. */
 export const whyHostFails = (world: ReadWorld, vm: Machine, id: HostId): string | null => {
-  const { name, power, vmms } = world.hosts[id];
+  const { name, power, vmms, site } = world.hosts[id];
   if (power.kind !== 'on') return `${name} went down`;
   if (vmms === 'stopped') return `the Virtual Machine Management service on ${name} stopped`;
+  const store = storeOfWork(world, vm.backupWork!);
+  if (!reachesStore(world, site, store)) return `${name} lost access to ${store!.name}`;
+  if (vm.loss && vm.loss.at >= vm.backupWork!.since) return 'its files were lost';
   const lun = lunOutOfReach(world, lunsOf(vm), id);
   return lun && `${name} lost access to ${world.luns[lun].name}`;
+};
+
+export const checkStoreReached = (
+  world: ReadWorld,
+  work: Pick<BackupWork, 'host' | 'point'>,
+): CheckResult => {
+  const [{ name: host, site }, store] = [world.hosts[work.host], storeOfWork(world, work)];
+  return reachesStore(world, site, store)
+    ? null
+    : refuse('store-not-reached', 'vm', { host, store: store!.name });
 };
 
 /** A Cluster Shared Volume is redirected for as long as a snapshot of it is read, but not from 2012 R2 (R-1122, R-1367). */

@@ -49,7 +49,8 @@ const checkNodeTakesGroups = (world: ReadWorld, to: HostId): CheckResult => {
     : refuse('target-leaving', 'to', { host });
 };
 
-const whyUnfit = (world: ReadWorld, vm: Machine, to: HostId): string | null => {
+/** Why a host could never run a virtual machine, or no further one, as a clause; null if it can. */
+export const whyTooLimited = (world: ReadWorld, vm: Machine, to: HostId): string | null => {
   const host = world.hosts[to];
   const { name } = host;
   if (!hasProcessorsFor(host, vm)) return `${name} has too few logical processors`;
@@ -64,6 +65,14 @@ const whyUnfit = (world: ReadWorld, vm: Machine, to: HostId): string | null => {
   )
     return `${name} does not support Dynamic Memory`;
   if (lacksIso(vm, to)) return `${name} cannot open the ISO image in its DVD drive`;
+  return null;
+};
+
+const whyUnfit = (world: ReadWorld, vm: Machine, to: HostId): string | null => {
+  const host = world.hosts[to];
+  const { name } = host;
+  const limit = whyTooLimited(world, vm, to);
+  if (limit !== null) return limit;
   if (!hasSubnetOf(world, host, vm)) return `${name} is not on its subnet ${vm.subnet}`;
   return reachesGuest(world, host, vm) ? null : `${name} has no working virtual network`;
 };

@@ -109,6 +109,7 @@ const addMachine = (ctx: Ctx, plan: ResolvedDeployment, lun: LunId, cause: Cause
   };
   const phase = { kind: 'off', since: world.now, because: cause } as const;
   ctx.add('vms', buildMachine(world, settings, { id, on: plan.host, phase, lunOf: (it) => it as LunId }));
+  ctx.edit('vms', id).createdAt = world.now;
   if (passThrough) passThroughTo(ctx, passThrough, id);
   putOnDisk(ctx, id, plan.wish.note ?? '');
   shift(world, 'vms|off', 1);

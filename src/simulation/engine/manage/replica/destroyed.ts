@@ -20,13 +20,16 @@ export const updateDestroyedCopy = (ctx: Ctx, vm: Replicated): void => {
   });
 };
 
-/** Rule: the array has new disks. A former primary that was there can only become the replica, by a copy of all data. */
-export const arrayEmptied: Rule = (ctx, { array }) => {
+/**
+ * Rule: the array has new disks, or a machine has failed over from such disks. A former primary that was there can only
+ * become the replica, by a copy of all data.
+ */
+export const arrayEmptied: Rule = (ctx, { array, vm: only }) => {
   const { world, cause } = ctx;
-  for (const vm of Object.values(world.vms).filter(isReplicated)) {
+  for (const vm of (only ? [world.vms[only]] : Object.values(world.vms)).filter(isReplicated)) {
     if (
       !isUnawareOfFailover(vm.replica) ||
-      vm.replica.machine.luns.every((lun) => world.luns[lun].array !== array)
+      (array && vm.replica.machine.luns.every((lun) => world.luns[lun].array !== array))
     )
       continue;
     editReplica(ctx, vm.id, { stage: 'marked', pointsFrom: world.now + 1 }).former!.restarts = false;
@@ -36,4 +39,11 @@ export const arrayEmptied: Rule = (ctx, { array }) => {
       cause,
     });
   }
+};
+
+/** Rule: ransomware encrypts a guest before it stops the host, so a replica that was receiving gets that data (R-2105). */
+export const sendLastCycle: Rule<'vm'> = (ctx, { vm }) => {
+  const { stage, log } = ctx.world.vms[vm].replica!;
+  if (stage === 'replicating' && log.sendsMBs > 0)
+    changeLog(ctx, vm, { unsent: [], lastCopyAt: ctx.world.now });
 };

@@ -121,7 +121,7 @@ export const replicatedDisksMB = (world: ReadWorld, vm: Replicated): number =>
 /** The host that sends the logs of a virtual machine, if any can. */
 export const senderOf = (world: ReadWorld, vm: Machine): HostId | null => {
   const host = owningHostOf(world, vm.id);
-  return host !== null && opens(world, host, vm.luns) ? host : null;
+  return host !== null && !vm.loss && opens(world, host, vm.luns) ? host : null;
 };
 
 /** Whether the copy that took over is lost, while the former primary has not been given up (R-1813). */

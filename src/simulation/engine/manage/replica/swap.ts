@@ -29,6 +29,7 @@ import { PRIORITY } from '../../kernel/priority.ts';
 import { PRESERVED_SETTINGS } from '../moving/settings.ts';
 import { editReplica, copiedMachineOf } from './record.ts';
 import { keepInCluster, noteCopy } from '../../hyperv/replica-luns.ts';
+import { followCopy, isOnDamagedStorage } from '../../hyperv/lost-files.ts';
 
 const OWN_SETTINGS = [
   ...PRESERVED_SETTINGS,
@@ -157,6 +158,9 @@ export const swap = (ctx: Ctx, id: VmId, host: HostId, cause: CauseId): void => 
   const { world } = ctx;
   const incoming = { ...editReplica(ctx, id) };
   const outgoing = leftBehind(world, id);
+  const { loss } = world.vms[id];
+  if (loss && !isOnDamagedStorage(world, world.vms[id]))
+    ctx.after(0, 'replicas.arrayEmptied', { vm: id }, { class: PRIORITY.fault, cause });
   releaseCopy(ctx, id, cause);
   const machine = copiedMachineOf(world, id);
   leave(ctx, id, cause);
@@ -165,4 +169,5 @@ export const swap = (ctx: Ctx, id: VmId, host: HostId, cause: CauseId): void => 
   editReplica(ctx, id, { ...outgoing, machine });
   setPhase(ctx, id, { kind: 'off', since: world.now, because: cause }, cause);
   if (incoming.cluster !== null) enterCluster(ctx, id, incoming.cluster, incoming.role, cause);
+  followCopy(ctx, id, cause);
 };

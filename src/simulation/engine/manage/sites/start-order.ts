@@ -24,11 +24,12 @@ const TIER_OF: Partial<Record<AppKey, Tier>> = {
   proxy: 'web',
 };
 
+export const tierOfVm = (world: ReadWorld, vm: VmId): Tier =>
+  isController(world, vm) ? 'directory' : (TIER_OF[world.vms[vm].app] ?? 'applications');
+
 /** Returns the earliest start tier among a group's virtual machines. */
 export const tierOf = (world: ReadWorld, id: GroupId): Tier => {
-  const tiers = vmsOf(world, id).map((vm) =>
-    isController(world, vm) ? 'directory' : (TIER_OF[world.vms[vm].app] ?? 'applications'),
-  );
+  const tiers = vmsOf(world, id).map((vm) => tierOfVm(world, vm));
   return TIERS.find((tier) => tiers.includes(tier)) ?? 'volumes';
 };
 

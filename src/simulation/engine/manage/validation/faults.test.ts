@@ -268,6 +268,14 @@ const ROWS: Record<FaultKind, Row> = {
   checkpointLeft: { fault: { vm: 'vm:1' }, in: 'replica', finds: [] },
   liveMigrationRefused: { fault: { ...one, cause: 'port' }, finds: [] },
   dataEncrypted: { fault: { vm: 'vm:2' }, finds: [] },
+  arrayDestroyed: { fault: { array: 'array:1' }, finds: [] },
+  siteDestroyed: {
+    fault: { site: 'site:2' },
+    in: 'two sites',
+    finds: ['Warning Validate Required Services: HV-B1 and HV-B2 are turned off and could not be tested.'],
+  },
+  datacenterDestroyed: { fault: {}, finds: [] },
+  ransomwareAttack: { fault: {}, finds: [] },
   cpuSurge: { fault: { vm: 'vm:2' }, finds: [] },
   memorySurge: { fault: { vm: 'vm:2' }, finds: [] },
   duplicateIP: {

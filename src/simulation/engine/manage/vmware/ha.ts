@@ -44,7 +44,7 @@ const hostLost: Rule<'host'> = (ctx, ids) => {
   if (!host.esx!.ha) return;
   for (const id of activeOn(ctx, host.id)) {
     const vm = ctx.world.vms[id];
-    if (hasHa(vm, host) && vm.phase.kind !== 'stopping' && vm.phase.kind !== 'saving')
+    if (hasHa(vm, host) && !vm.loss && vm.phase.kind !== 'stopping' && vm.phase.kind !== 'saving')
       setRestart(ctx, id, { step: 'detecting', until: ctx.world.now + DETECTION_MS });
   }
   ctx.after(DETECTION_MS, 'vmware.haDetects', { host: host.id }, { class: PRIORITY.action });

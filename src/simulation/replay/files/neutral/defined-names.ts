@@ -101,6 +101,7 @@ export const definedNames = (scenario: Scenario, journal: readonly SavedAction[]
   names.define('Port', possiblePorts(scenario, actions));
   defineSites(names, scenario, actions);
   names.define('Link', namesOf(scenario.siteLinks));
+  names.define('Store', all(scenario.backupStores, 'store'));
   names.define('HostGroup', all(scenario.hostGroups, 'hostGroup'));
   names.define('Service', all(scenario.services, 'service'));
   names.define('Item', all(scenario.library, 'libraryItem'));

@@ -81,6 +81,8 @@ export const HOST_FIELDS = {
   timer: 'condition',
   speedPercent: 'condition',
   refusesLive: 'condition',
+  inDomain: 'copied',
+  damage: 'condition',
 } as const satisfies Fields<Host>;
 
 export const HOST_GROUP_FIELDS = {
@@ -109,6 +111,8 @@ export const SERVER_FIELDS = {
   id: 'derived',
   stopped: 'condition',
   createdAt: 'condition',
+  damage: 'condition',
+  loss: 'condition',
 } as const satisfies Fields<Server>;
 
 export const SITE_FIELDS = {
@@ -117,6 +121,7 @@ export const SITE_FIELDS = {
   id: 'derived',
   down: 'condition',
   failover: 'condition',
+  damage: 'condition',
 } as const satisfies Fields<Site>;
 
 export const SITE_LINK_FIELDS = {

@@ -149,6 +149,9 @@ export const VM_FIELDS = {
   lastFact: 'condition',
   timer: 'condition',
   testOf: 'condition',
+  loss: 'condition',
+  backupPauses: 'condition',
+  createdAt: 'condition',
 } as const satisfies Fields<Vm>;
 
 export const LIBRARY_FIELDS = {

@@ -3,6 +3,7 @@ import type { Pool, PoolServer, PoolVolume } from '../../../domain/pools/pool.ts
 import type { Lun, StorageArray } from '../../../domain/records/hardware.ts';
 import type { Replication } from '../../../domain/array-replication/replication.ts';
 import type { Fields } from './field.ts';
+import type { BackupStore } from '../../../domain/backup/stores.ts';
 
 const POOL_SERVER_FIELDS = {
   host: 'setting',
@@ -72,6 +73,7 @@ export const ARRAY_FIELDS = {
   rebuildUntil: 'condition',
   rebuildLeftMs: 'condition',
   dataLost: 'condition',
+  damage: 'condition',
   speedPercent: 'condition',
 } as const satisfies Fields<StorageArray>;
 
@@ -114,3 +116,21 @@ export const LUN_FIELDS = {
   growth: 'condition',
   timer: 'condition',
 } as const satisfies Fields<Lun>;
+
+export const STORE_FIELDS = {
+  name: 'setting',
+  outside: 'setting',
+  site: 'setting',
+  protection: 'setting',
+  machines: 'setting',
+  firstAt: 'setting',
+  everyHours: 'setting',
+  keep: 'setting',
+  restoreMBs: 'setting',
+  lastTested: 'setting',
+  assumed: 'setting',
+  id: 'derived',
+  damage: 'condition',
+  lost: 'condition',
+  pauses: 'condition',
+} as const satisfies Fields<BackupStore>;

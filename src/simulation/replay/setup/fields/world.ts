@@ -18,7 +18,7 @@ import {
   SITE_LINK_FIELDS,
 } from './hardware.ts';
 import { LIBRARY_FIELDS, VM_FIELDS } from './machines.ts';
-import { ARRAY_FIELDS, LUN_FIELDS } from './storage.ts';
+import { ARRAY_FIELDS, LUN_FIELDS, STORE_FIELDS } from './storage.ts';
 
 export const SERVICE_FIELDS = {
   name: 'copied',
@@ -66,6 +66,7 @@ export const WORLD_FIELDS = {
   library: LIBRARY_FIELDS,
   sites: SITE_FIELDS,
   siteLinks: SITE_LINK_FIELDS,
+  stores: STORE_FIELDS,
   version: 'derived',
   seed: 'derived',
   timing: 'derived',
@@ -75,6 +76,7 @@ export const WORLD_FIELDS = {
   migrations: 'condition',
   jobs: 'condition',
   faults: 'condition',
+  disasters: 'condition',
   now: 'condition',
   nextSeq: 'condition',
   nextFact: 'condition',

@@ -12,7 +12,7 @@ import { readMachine } from './machines.ts';
 import { isUnfinished, primariesIn, type Primary } from './primaries.ts';
 import { readOwnGroup, readOwnResource } from './roles.ts';
 import { rowsOf, type Row, type Source } from './source.ts';
-import { readArray, readLun } from './storage.ts';
+import { readArray, readLun, readStore } from './storage.ts';
 
 /** Leaves out a LUN that was made for an unfinished virtual machine, because a failed creation deletes it. */
 const finishedLuns = ({ vms, luns }: World): Lun[] => {
@@ -76,6 +76,7 @@ export const readSettings = (source: Source) => {
       guestClusters: rowsOf(world.guestClusters, (it) => readGuestCluster(world, it)),
       servers: rowsOf(world.servers, (it) => readServer(world, it)),
       services: readServices(world, machines),
+      backupStores: rowsOf(world.stores, (it) => readStore(world, it, machines)),
     },
   };
 };

@@ -8,6 +8,8 @@ import type { World } from '../../../engine/kernel/world.ts';
 import { copied } from '../fields/field.ts';
 import { ARRAY_FIELDS, LUN_FIELDS, POOL_FIELDS, REPLICATION_FIELDS } from '../fields/storage.ts';
 import { nameIn, recordIn, type Row, type Source } from './source.ts';
+import { scenarioStoreOf, type BackupStore } from '../../../domain/backup/stores.ts';
+import { siteOfStore } from '../../../engine/hardware/stores.ts';
 
 const isAway = ({ sites }: World, { replication, site }: StorageArray): boolean =>
   replication !== null && isAwayFromHome(replication, site && sites[site].failover);
@@ -75,3 +77,18 @@ export const readLun = ({ world, first }: Source, lun: Lun, inUse: ReadonlySet<L
     prepared: diskNumber && { stage: blank ?? 'formatted', diskNumber, volumeNumber },
   };
 };
+
+/** `machines` are those that the file will have. */
+export const readStore = (
+  world: World,
+  store: BackupStore,
+  machines: Readonly<Record<string, { name: string }>>,
+) =>
+  scenarioStoreOf(
+    {
+      ...store,
+      site: siteOfStore(world, store),
+      machines: store.machines?.filter((vm) => vm in machines) ?? null,
+    },
+    (id) => (machines[id] ?? world.sites[id]).name,
+  );

@@ -29,6 +29,14 @@ const ofPower = (world: ReadWorld, { id: host, site, power, goingDown, esx }: Ho
     return [{ kind: 'booting', after }, { since }];
   }
   if (why === null) return null;
+  if (why === 'destroyed' || why === 'attacked') {
+    const isInTheWay: FaultTest = (it) =>
+      why === 'attacked' ? it.kind === 'ransomwareAttack' : takesPower(it, host, site);
+    return [
+      { kind: 'noPower', damage: why },
+      { since, isInTheWay },
+    ];
+  }
   if (why === 'noPower') return [{ kind: why }, { since, isInTheWay: (it) => takesPower(it, host, site) }];
   if (why === 'shutDown')
     return [{ kind: why }, { since, isIntended: true, action: { name: 'startHost', args: { host } } }];

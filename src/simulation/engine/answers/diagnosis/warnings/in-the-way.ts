@@ -25,11 +25,16 @@ export const takesPath = (world: ReadWorld, fault: Fault, host: HostId): boolean
     : pathPorts(world.hosts[host]).some((nic) => takesLink(fault, host, nic.network));
 
 export const stopsArray = (world: ReadWorld, fault: Fault, id: ArrayId): boolean => {
-  const { site, dataLost, controllers, controllersOut } = world.arrays[id];
+  const { site, dataLost, controllers, controllersOut, damage } = world.arrays[id];
+  if (fault.kind === 'ransomwareAttack') return damage === 'attacked';
   if (!('array' in fault)) return takesPower(fault, undefined, site);
   if (fault.array !== id) return false;
   if (fault.kind === 'controllerFailover') return controllersOut.length === controllers;
-  return fault.kind === 'arrayDown' || (fault.kind === 'secondDiskFailure' && dataLost);
+  return (
+    fault.kind === 'arrayDown' ||
+    fault.kind === 'arrayDestroyed' ||
+    (fault.kind === 'secondDiskFailure' && dataLost)
+  );
 };
 
 export const hidesLun = (world: ReadWorld, fault: Fault, id: LunId): boolean => {
@@ -50,7 +55,7 @@ export const keepsFromLun = (world: ReadWorld, fault: Fault, host: HostId, lun: 
 export const keepsFromSite = (world: ReadWorld, fault: Fault, host: HostId, site: SiteId | null): boolean => {
   const own = world.hosts[host].site;
   if (site === null || own === null || site === own) return false;
-  if (fault.kind === 'siteLoss') return fault.site === site;
+  if (fault.kind === 'siteLoss' || fault.kind === 'siteDestroyed') return fault.site === site;
   return (
     fault.kind === 'siteLinkLoss' &&
     [site, own].every((it) => world.siteLinks[fault.siteLink].between.includes(it))

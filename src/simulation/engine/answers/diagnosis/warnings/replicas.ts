@@ -206,7 +206,9 @@ const OF_HOSTS: ReadonlySet<Blocker['kind']> = new Set(['clusterStopped', 'notCl
 
 /** Whether the primary has lost its storage or all its hosts, so that a failover is another way to recover. */
 export const isOutOfService = (blocker: Blocker): boolean =>
-  blocker.kind === 'obstacle' ? OF_STORAGE.has(blocker.obstacle.kind) : OF_HOSTS.has(blocker.kind);
+  blocker.kind === 'obstacle'
+    ? OF_STORAGE.has(blocker.obstacle.kind)
+    : OF_HOSTS.has(blocker.kind) || (blocker.kind === 'filesLost' && blocker.way === 'failover');
 
 export const canFailOver = (world: ReadWorld, id: VmId): boolean => {
   const vm = world.vms[id];

@@ -1,0 +1,115 @@
+/** Backup stores, disasters, and the fields that a disaster adds to other records. */
+import { COPY_KINDS } from '../../simulation/domain/backup/copies.ts';
+import {
+  DAMAGES,
+  FATES,
+  LOSS_CAUSES,
+  REBUILD_STAGES,
+  RECOVERY_STAGES,
+} from '../../simulation/domain/backup/disaster.ts';
+import type { BackupStore } from '../../simulation/domain/backup/stores.ts';
+import { arrayId, eventId, hostId, jobId, lunId, serverId, simMs, siteId, storeId, vmId } from './ids.ts';
+import { entitySchema, z } from './schema.ts';
+
+const pastTime = z.int().meta({ description: 'A simulated time; negative before the start' });
+
+export const damage = z.enum(DAMAGES).optional().meta({
+  description: 'It is destroyed and awaits its replacement, or was hit by a ransomware attack',
+});
+
+export const restorePoint = z
+  .object({ at: pastTime, store: storeId.nullable(), backup: z.int().optional() })
+  .meta({ id: 'RestorePoint' });
+
+const pause = z.object({ from: simMs, to: simMs.nullable() });
+
+const rebuildWork = z.object({
+  stage: z.enum(REBUILD_STAGES),
+  host: hostId,
+  lun: lunId.nullable().meta({ description: 'The LUN that receives the files; null: its own' }),
+  reservedMB: z.number(),
+  since: simMs,
+  until: simMs,
+  megabytes: z.number(),
+});
+
+export const vmLossFields = {
+  loss: z
+    .object({
+      at: simMs,
+      because: eventId,
+      by: z.enum(LOSS_CAUSES),
+      resumes: z.boolean().meta({ description: 'It is started when it has files again' }),
+      rebuild: z
+        .object({ job: jobId, point: restorePoint.nullable(), work: rebuildWork.optional() })
+        .optional()
+        .meta({
+          description: 'Its restore, or without a point its new installation. Without `work`, it waits',
+        }),
+    })
+    .optional()
+    .meta({ description: 'Its files are gone' }),
+  backupPauses: z
+    .array(pause)
+    .optional()
+    .meta({ description: 'Earlier times without files, and so without backups' }),
+  createdAt: simMs.optional().meta({ description: 'Left out if it is in the datacenter file' }),
+};
+
+export const serverLossFields = {
+  damage,
+  loss: z
+    .object({ at: simMs, installation: z.object({ job: jobId, until: simMs }).optional() })
+    .optional()
+    .meta({ description: 'The disks of a physical server are gone' }),
+};
+
+export const rebuildQueue = z
+  .object({ store: storeId.nullable(), waiting: z.array(vmId), running: z.array(vmId), until: simMs })
+  .optional()
+  .meta({ description: 'The machines that the job has yet to restore or install, in order' });
+
+export const recoveryFields = {
+  attack: z.object({ breakInAt: pastTime, noticedAt: simMs, containedAt: simMs.nullable() }).optional(),
+  work: z
+    .object({
+      job: jobId,
+      stage: z.enum(RECOVERY_STAGES),
+      since: simMs,
+      until: simMs.nullable(),
+      server: serverId.optional(),
+    })
+    .optional()
+    .meta({ description: 'The job that works on a disaster' }),
+};
+
+export const copyFate = z.object({
+  kind: z.enum(COPY_KINDS),
+  store: storeId.nullable(),
+  fate: z.enum(FATES),
+  vms: z.array(vmId),
+});
+
+export const storeSchema = entitySchema<BackupStore>()({
+  id: storeId,
+  name: z.string(),
+  outside: z.boolean().meta({ description: 'It is in none of the sites' }),
+  site: siteId.nullable(),
+  protection: z.enum(['online', 'offline', 'immutable']),
+  machines: z.array(vmId).nullable().meta({ description: 'null: all, and the physical servers' }),
+  firstAt: z.string().meta({ description: 'The time of day of its first point' }),
+  everyHours: z.number(),
+  keep: z.int(),
+  restoreMBs: z.number(),
+  lastTested: z.string().nullable(),
+  assumed: z.boolean().meta({ description: 'It was proposed, and has not been confirmed' }),
+  damage: z.literal('destroyed').optional(),
+  lost: z
+    .array(
+      z.object({ at: simMs, by: z.enum(['site', 'attack']), after: pastTime.nullable(), until: pastTime }),
+    )
+    .meta({ description: 'The points after `after` and up to `until` were lost in a disaster' }),
+  pauses: z
+    .array(pause.extend({ array: arrayId.optional() }))
+    .meta({ description: 'When it took no backups, of all machines or of those on one array' }),
+}).meta({ id: 'BackupStore' });

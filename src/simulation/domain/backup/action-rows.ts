@@ -1,0 +1,132 @@
+/** The actions on backups and their stores, and those of a recovery from a disaster. */
+import { allOptional, flag, id, labeled, list, number, text, whole, type Actions } from '../actions/field.ts';
+import { newLunMB } from '../actions/storage.ts';
+import { KEPT_BACKUPS } from './backup.ts';
+import { PROTECTION_LABELS, STORE_LIMITS } from './stores.ts';
+
+const MAX_TIME_MS = 1e13;
+const MAX_MACHINES = 50_000;
+
+export const STORE_SETTINGS = {
+  site: id('site', { description: 'The site in which it stands, or in which its offline media are kept' }),
+  outside: flag({ title: 'Outside all sites' }),
+  protection: labeled(PROTECTION_LABELS, {
+    description: 'Ransomware deletes all online points, the newest offline one, and no immutable one',
+  }),
+  machines: list(id('vm'), [0, MAX_MACHINES], {
+    title: 'Virtual machines',
+    description: 'None stands for all, with the physical servers',
+  }),
+  firstAt: text('timeOfDay', { title: 'First backup at' }),
+  everyHours: number(STORE_LIMITS.everyHours, { unit: 'hours', title: 'Hours between backups' }),
+  keep: whole(STORE_LIMITS.keep, { unit: 'points', title: 'Points to keep' }),
+  restoreMBs: number(STORE_LIMITS.restoreMBs, { unit: 'MB/s', title: 'Rate of a restore (MB/s)' }),
+  lastTested: text('date', { nullable: true, title: 'Last test of a restore' }),
+};
+
+const STORE_CHANGES = allOptional({
+  ...STORE_SETTINGS,
+  assumed: flag({ inForm: false, description: 'Shows the store as an assumption, until it is changed' }),
+});
+
+const vms = list(id('vm'), [1, MAX_MACHINES], { title: 'Virtual machines', description: 'In this order' });
+
+export const BACKUP_ACTIONS = {
+  backUpVm: {
+    on: 'vm',
+    path: 'back-up',
+    summary: 'Back up virtual machine: its host takes a snapshot and copies its files to the backup server',
+    fields: {
+      keep: whole(KEPT_BACKUPS, {
+        optional: true,
+        title: 'Backups to keep',
+        empty: 'If empty: as before',
+        description: 'Applies from now on. Older backups are removed when a backup is completed',
+      }),
+    },
+  },
+  restoreVm: {
+    on: 'vm',
+    path: 'restore-backup',
+    summary:
+      'Restore from backup: the backup replaces the files of a stopped virtual machine, which then starts',
+    fields: {
+      backup: whole([1, 1_000_000], {
+        optional: true,
+        title: 'Backup',
+        empty: 'The newest',
+        description: 'The backups of a virtual machine are numbered from 1. Default: the newest',
+      }),
+      store: id('store', {
+        optional: true,
+        title: 'Backup store',
+        description: 'Restores a scheduled point of this store instead of a manual backup',
+      }),
+      pointAt: whole([-MAX_TIME_MS, MAX_TIME_MS], {
+        optional: true,
+        inForm: false,
+        description: 'The time of that point in ms; negative before the start. Default: the newest clean one',
+      }),
+      lun: id('lun', {
+        description: 'LUN that receives the files',
+        orNull: 'its own, or the best one if that is lost',
+      }),
+      newLunMB,
+    },
+  },
+  addBackupStore: {
+    on: null,
+    path: 'backup-stores',
+    summary: 'Add backup store: it has the points of its schedule, as if it had always been there',
+    tag: 'Storage',
+    fields: { name: text('name', { creates: 'store' }), ...STORE_CHANGES },
+  },
+  changeBackupStore: {
+    on: 'store',
+    path: 'settings',
+    summary: 'Change backup store: settings that are left out stay as they are',
+    fields: { name: text('name', { optional: true, creates: 'store', title: 'New name' }), ...STORE_CHANGES },
+  },
+  removeBackupStore: {
+    on: 'store',
+    path: 'remove',
+    summary: 'Remove backup store: its scheduled points are removed with it',
+  },
+  replaceHardware: {
+    on: null,
+    path: 'recovery/replace-hardware',
+    summary:
+      'Order new hardware: all that was destroyed returns after its delay, with the same settings and no data',
+    tag: 'Faults',
+  },
+  containAttack: {
+    on: null,
+    path: 'recovery/contain-attack',
+    summary:
+      'Contain attack: pauses replication and backups, and reinstalls the hosts that ransomware stopped',
+    tag: 'Faults',
+  },
+  recoverDirectory: {
+    on: null,
+    path: 'recovery/recover-directory',
+    summary:
+      'Recover directory: restores a domain controller from before the break-in and repairs it, or installs it anew',
+    tag: 'Faults',
+  },
+  restoreMachines: {
+    on: null,
+    path: 'recovery/restore-machines',
+    summary:
+      'Restore lost machines: each from its best backup, one at a time for each store, to a host with room',
+    tag: 'Virtual machines',
+    fields: { vms },
+  },
+  installAnew: {
+    on: null,
+    path: 'recovery/install-anew',
+    summary:
+      'Install machines anew: only those that hold no work, such as domain controllers and terminal servers',
+    tag: 'Virtual machines',
+    fields: { vms },
+  },
+} as const satisfies Actions;

@@ -1,0 +1,53 @@
+/** Explains why virtual machines whose files are gone are still down, and what brings them back. */
+import { inParts, type Explanation, type TextContext, type Verbs } from '../diagnosis/wording.ts';
+import type { LossBlocker, LossCause } from './disaster.ts';
+
+type Context = TextContext & { subject: string; short: string; v: Verbs };
+
+const LOST: Record<LossCause, (its: string) => string> = {
+  array: (its) => `lost ${its} files with the destroyed storage`,
+  site: (its) => `lost ${its} files with the destroyed site`,
+  attack: (its) => `lost ${its} files in the ransomware attack`,
+  encryption: (its) => `lost ${its} data to ransomware`,
+};
+
+const WAITS_FOR: Partial<Record<LossBlocker['step'], string>> = {
+  containment: 'the attack to be contained',
+  directory: 'the directory to be recovered',
+  assessment: 'the damage to be assessed',
+  hardware: 'new hardware',
+  room: 'a host with enough memory and space',
+};
+
+const backupText = (
+  { store, pointAt }: LossBlocker,
+  { nameOf, clock, datedClock = clock }: Context,
+): string => `the backup of ${datedClock(pointAt!)}${store === null ? '' : ` in ${nameOf(store)}`}`;
+
+const stateText = (blocker: LossBlocker, context: Context): string => {
+  const { v, nameOf } = context;
+  const { step, way, store } = blocker;
+  const it = `${v.it === 'it' ? 'It' : 'They'} ${v.is}`;
+  if (step === 'noWayBack') return `No copy survived, so there ${context.isPast ? 'was' : 'is'} no way back.`;
+  if (step === 'copying') return `${it} being restored from ${backupText(blocker, context)}.`;
+  if (step === 'installing') return `${it} being installed anew.`;
+  if (step === 'repairing') return `${it} kept isolated for the repair of the directory.`;
+  if (step === 'store') return `${it} waiting for ${nameOf(store!)}, which ${v.cannot} be reached.`;
+  if (step === 'queued') return `${it} waiting for other restores${store ? ` from ${nameOf(store)}` : ''}.`;
+  if (step !== 'unordered') return `${it} waiting for ${WAITS_FOR[step]}.`;
+  if (way === 'install') return `No copy survived, but ${v.it} ${v.does} not hold any work.`;
+  return way === 'restore'
+    ? `There is ${backupText(blocker, context)}.`
+    : 'A copy survived on other storage.';
+};
+
+const nextText = ({ step, way }: LossBlocker, { short }: Context): string => {
+  if (step !== 'unordered') return '';
+  if (way === 'restore') return `Restore ${short}.`;
+  return way === 'install' ? `Install ${short} anew.` : 'Fail over to that copy.';
+};
+
+export const explainLoss = (blocker: LossBlocker, context: Context): Explanation => ({
+  ...inParts(`${context.subject} ${LOST[blocker.by](context.v.its)}.`, stateText(blocker, context)),
+  next: nextText(blocker, context),
+});

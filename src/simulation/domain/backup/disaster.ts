@@ -1,0 +1,129 @@
+/** What a disaster leaves in the records, and the state of the recovery from it (R-2103 to R-2110). */
+import type { HostId, JobId, LunId, ServerId, SimEventId, StoreId, VmId, DisasterId } from '../ids.ts';
+import type { AppKey } from '../machines/guests.ts';
+import type { SimMs } from '../units.ts';
+import type { Fault } from '../faults.ts';
+import type { CopyKind } from './copies.ts';
+
+/** `attacked`: ransomware has stopped a host or a server, or erased an array. */
+export const DAMAGES = ['destroyed', 'attacked'] as const;
+export type Damage = (typeof DAMAGES)[number];
+
+/** `encryption`: the files exist, but were given up for a restore because they are encrypted. */
+export const LOSS_CAUSES = ['array', 'site', 'attack', 'encryption'] as const;
+export type LossCause = (typeof LOSS_CAUSES)[number];
+
+/** A scheduled point, or with `backup` the manual backup of that number. `store` is null if there is no store. */
+export type RestorePoint = { at: SimMs; store: StoreId | null; backup?: number | undefined };
+
+/** `repairing`: a restored domain controller stays isolated while the directory is repaired. */
+export const REBUILD_STAGES = ['copying', 'installing', 'repairing'] as const;
+
+export type RebuildWork = {
+  stage: (typeof REBUILD_STAGES)[number];
+  host: HostId;
+  /** The LUN that receives the files, and the space that they take there in MiB; null: the machine's own LUNs. */
+  lun: LunId | null;
+  reservedMB: number;
+  since: SimMs;
+  until: SimMs;
+  /** What is copied, MB (10^6 bytes). */
+  megabytes: number;
+};
+
+/** A restore from `point`, or with null a new installation. Without `work`, it is waiting. */
+export type Rebuild = { job: JobId; point: RestorePoint | null; work?: RebuildWork | undefined };
+
+/** The files of a virtual machine are gone. Its record stays, with its settings and its space on its LUNs. */
+export type FileLoss = {
+  at: SimMs;
+  because: SimEventId;
+  by: LossCause;
+  /** The machine was meant to run, and is started when it has files again. */
+  resumes: boolean;
+  rebuild?: Rebuild | undefined;
+};
+
+/** The disks of a physical server are gone. `until`: when `job` has installed it anew. */
+export type ServerLoss = { at: SimMs; installation?: { job: JobId; until: SimMs } | undefined };
+
+/** The machines of a job that restores from one store, or installs anew. `waiting` is in the order of the restores. */
+export type RebuildQueue = {
+  store: StoreId | null;
+  waiting: VmId[];
+  running: VmId[];
+  /** The last time that the job is known to wait for. */
+  until: SimMs;
+};
+
+export type Attack = { breakInAt: SimMs; noticedAt: SimMs; containedAt: SimMs | null };
+
+export const RECOVERY_STAGES = ['replacing', 'copyingBack', 'containing', 'directory'] as const;
+
+/** The job that works on a disaster. `until` is null if a virtual machine decides when the stage ends. */
+export type RecoveryWork = {
+  job: JobId;
+  stage: (typeof RECOVERY_STAGES)[number];
+  since: SimMs;
+  until: SimMs | null;
+  /** The physical domain controller on which the directory is recovered. */
+  server?: ServerId;
+};
+
+export const FATES = ['survived', 'destroyed', 'deleted', 'partly'] as const;
+
+/** What became of the copies of one kind, or in one store. `partly`: some points are left. */
+export type CopyFate = {
+  kind: CopyKind;
+  store: StoreId | null;
+  fate: (typeof FATES)[number];
+  vms: VmId[];
+};
+
+/** What a disaster did at the instant at which it struck. Unlike its fault, the record stays. */
+export type Disaster = {
+  id: DisasterId;
+  fault: Fault;
+  at: SimMs;
+  because: SimEventId;
+  /** The virtual machines that lost their files, or were encrypted. */
+  vms: VmId[];
+  copies: CopyFate[];
+};
+
+/** How a machine without files comes back. `copyBack`: from the copy on another array, once its own is replaced. */
+export const WAYS_BACK = ['none', 'restore', 'install', 'failover', 'copyBack'] as const;
+
+export const LOSS_STEPS = [
+  'noWayBack',
+  'unordered',
+  'containment',
+  'directory',
+  'assessment',
+  'hardware',
+  'room',
+  'store',
+  'queued',
+  ...REBUILD_STAGES,
+] as const;
+
+/** A machine is down because its files are gone. `step` says what it waits for, or what is being done. */
+export type LossBlocker = {
+  kind: 'filesLost';
+  by: LossCause;
+  way: (typeof WAYS_BACK)[number];
+  store: StoreId | null;
+  pointAt: SimMs | null;
+  step: (typeof LOSS_STEPS)[number];
+};
+
+const WITHOUT_WORK: ReadonlySet<AppKey> = new Set([
+  'domain-controller',
+  'dns',
+  'terminal-server',
+  'print',
+  'proxy',
+]);
+
+/** Whether users keep their work on a machine with this application. Any other can be installed anew (R-2110). */
+export const appHoldsWork = (app: AppKey): boolean => !WITHOUT_WORK.has(app);

@@ -1,0 +1,35 @@
+/** What a disaster and the recovery plan lead to, as played on a copy of the datacenter (R-2112). */
+import type { GuestClusterId, StoreId, VmId } from '../ids.ts';
+import type { PlanStep } from '../outages/recovery-plan.ts';
+import type { SimMs } from '../units.ts';
+import type { CopyFate } from './disaster.ts';
+
+export type DisasterImpact = {
+  /** null: it does not come back. */
+  downtimeMs: SimMs | null;
+  /** null: all work is lost, because no copy survives. */
+  lostWorkMs: SimMs | null;
+  /** The same if the disaster had struck just before the next copy was made. */
+  worstLostWorkMs: SimMs | null;
+};
+
+export type MachineOutcome = DisasterImpact & {
+  vm: VmId;
+  /** What brought the machine back; null if it stayed available, or stays down. */
+  by: 'cluster' | 'failover' | 'restore' | 'reinstall' | null;
+  /** The store and the time of the copy that it went back to. */
+  store: StoreId | null;
+  pointAt: SimMs | null;
+};
+
+export type DisasterOutcome = {
+  failsAt: SimMs;
+  /** When the last machine that comes back is back. */
+  endsAt: SimMs;
+  steps: PlanStep[];
+  /** All virtual machines that were available. */
+  machines: MachineOutcome[];
+  applications: { guestCluster: GuestClusterId; downtimeMs: SimMs | null }[];
+  services: (DisasterImpact & { name: string })[];
+  copies: CopyFate[];
+};

@@ -1,0 +1,122 @@
+/** Backup stores: where the scheduled backups of a datacenter are kept, and how well they are protected (R-2100). */
+import type { ArrayId, SiteId, StoreId, VmId } from '../ids.ts';
+import type { SimMs } from '../units.ts';
+
+/** `offline`: rotated disks or tapes. `immutable`: not even an administrator can delete a point. */
+export const PROTECTION_LABELS = { online: 'Online', offline: 'Offline', immutable: 'Immutable' } as const;
+export type StoreProtection = keyof typeof PROTECTION_LABELS;
+
+export const MAX_STORES = 16;
+export const STORE_LIMITS = {
+  everyHours: [0.25, 720],
+  keep: [1, 366],
+  restoreMBs: [1, 10_000],
+} as const;
+
+export const TIME_OF_DAY_PATTERN = /^([01]\d|2[0-3]):[0-5]\d$/;
+export const TIME_OF_DAY_RULE = 'a time of day such as "22:00"';
+export const DATE_PATTERN = /^\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])$/;
+export const DATE_RULE = 'a date such as "2026-03-31"';
+
+export type StoreSettings = {
+  protection: StoreProtection;
+  /** The time of day of the first point on the day on which the datacenter starts, `HH:MM`. */
+  firstAt: string;
+  everyHours: number;
+  /** How many points of each machine are kept. */
+  keep: number;
+  /** MB/s (10^6 bytes). */
+  restoreMBs: number;
+  /** The date of the last test of a restore, `YYYY-MM-DD`. It is only shown. */
+  lastTested: string | null;
+  /** The store was proposed to the user, who has not confirmed it. */
+  assumed: boolean;
+};
+
+/** Our estimates for a nightly backup to a NAS on 1 Gbit/s. */
+export const DEFAULT_STORE: StoreSettings = {
+  protection: 'online',
+  firstAt: '22:00',
+  everyHours: 24,
+  keep: 14,
+  restoreMBs: 100,
+  lastTested: null,
+  assumed: false,
+};
+
+/** A period in which no point is added or removed. `to` is null while it lasts. */
+export type BackupPause = { from: SimMs; to: SimMs | null };
+
+/** At `at`, the store lost its points after `after` and up to `until`. With null, it lost all earlier ones. */
+export type LostPoints = { at: SimMs; by: 'site' | 'attack'; after: SimMs | null; until: SimMs };
+
+export type BackupStore = StoreSettings & {
+  id: StoreId;
+  name: string;
+  /** The store is in none of the sites, as in a cloud or at somebody's home. */
+  outside: boolean;
+  /** Where the store stands, or where its offline media are kept. null: outside, or the datacenter has no sites. */
+  site: SiteId | null;
+  /** null: all virtual machines, and the physical servers. */
+  machines: VmId[] | null;
+  damage?: 'destroyed' | undefined;
+  lost: LostPoints[];
+  /** A pause with an `array` concerns only the machines on that array. */
+  pauses: (BackupPause & { array?: ArrayId })[];
+};
+
+/** A store in a datacenter file. `outside` is true by default, unless the store has a `site`. */
+export type ScenarioStore = { [K in keyof StoreSettings]?: StoreSettings[K] | undefined } & {
+  name: string;
+  site?: string | undefined;
+  outside?: boolean | undefined;
+  machines?: string[] | undefined;
+};
+
+/** The store of a datacenter whose owner has not described any: nightly, online, and outside all sites. */
+export const ASSUMED_STORE = { name: 'Backup', assumed: true } as const satisfies ScenarioStore;
+
+/** Our assumption for one stream to or from a backup server of 2008, MB/s. It applies while there is no store. */
+export const STREAM_MBS = 40;
+
+/**
+ * Returns the store that stands for the figure `backupHours` of earlier versions. Manual backups go to the first store,
+ * so it has the rate that they had without one.
+ */
+export const storeOfBackupHours = (hours: number) => ({
+  name: ASSUMED_STORE.name,
+  everyHours: Math.max(STORE_LIMITS.everyHours[0], hours),
+  restoreMBs: STREAM_MBS,
+});
+
+type WithStores = {
+  readonly backupStores?: readonly ScenarioStore[] | undefined;
+  readonly money?: object | undefined;
+};
+
+/** Returns the stores of a datacenter file. */
+export const storesOf = ({ backupStores, money = {} }: WithStores): readonly ScenarioStore[] =>
+  backupStores ??
+  ('backupHours' in money && typeof money.backupHours === 'number'
+    ? [storeOfBackupHours(money.backupHours)]
+    : []);
+
+type ReadStore = Readonly<StoreSettings & Pick<BackupStore, 'name' | 'outside' | 'site'>> & {
+  readonly machines: readonly VmId[] | null;
+};
+
+/** Returns a store as a datacenter file has it, without the settings that have their default. */
+export const scenarioStoreOf = (store: ReadStore, nameOf: (id: SiteId | VmId) => string): ScenarioStore => ({
+  name: store.name,
+  ...(store.site === null ? !store.outside && { outside: false } : { site: nameOf(store.site) }),
+  ...(store.machines && { machines: store.machines.map((vm) => nameOf(vm)) }),
+  ...Object.fromEntries(
+    (Object.keys(DEFAULT_STORE) as (keyof StoreSettings)[])
+      .filter((key) => store[key] !== DEFAULT_STORE[key])
+      .map((key) => [key, store[key]]),
+  ),
+});
+
+/** Whether a store backs up a virtual machine or, with null, the physical servers. */
+export const covers = ({ machines }: Pick<ReadStore, 'machines'>, vm: VmId | null): boolean =>
+  machines === null || (vm !== null && machines.includes(vm));

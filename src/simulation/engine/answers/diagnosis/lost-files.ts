@@ -1,0 +1,28 @@
+/** The blocker of a virtual machine whose files are gone. */
+import type { LossBlocker } from '../../../domain/backup/disaster.ts';
+import { attackIn } from '../../hardware/disasters.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { awaitedBy } from '../../manage/recovery/dispatch.ts';
+import { wayBackOf } from '../../manage/recovery/way-back.ts';
+
+export const lossBlockerOf = (world: ReadWorld, vm: ReadWorld['vms'][string]): LossBlocker => {
+  const { by, rebuild } = vm.loss!;
+  const kind = 'filesLost';
+  if (rebuild) {
+    const { point, work } = rebuild;
+    const step = work?.stage ?? awaitedBy(world, vm);
+    return {
+      kind,
+      by,
+      way: point ? 'restore' : 'install',
+      store: point?.store ?? null,
+      pointAt: point?.at ?? null,
+      step,
+    };
+  }
+  const back = wayBackOf(world, vm);
+  const point = back.way === 'restore' ? back.point : null;
+  const isHeld = attackIn(world)?.attack.containedAt === null;
+  const step = back.way === 'none' ? 'noWayBack' : isHeld ? 'containment' : 'unordered';
+  return { kind, by, way: back.way, store: point?.store ?? null, pointAt: point?.at ?? null, step };
+};

@@ -1,0 +1,107 @@
+/**
+ * Plays an administrator after a disaster. The jobs of the engine do the waiting, so there are few steps. Those take
+ * weeks and leave no choice, so they are played once, and none is tried without another.
+ */
+import { isDisaster } from '../../../domain/faults/disaster-faults.ts';
+import type { VmId } from '../../../domain/ids.ts';
+import { isEncrypted } from '../../../domain/machines/encryption.ts';
+import type { PlanAction } from '../../../domain/outages/recovery-plan.ts';
+import { MINUTE, type SimMs } from '../../../domain/units.ts';
+import type { Sliced } from '../../../../lib/slices.ts';
+import { attackIn } from '../../hardware/disasters.ts';
+import { allOf, readAll } from '../../kernel/small-tables.ts';
+import type { World } from '../../kernel/world.ts';
+import { queueJobsIn } from '../../manage/recovery/queues.ts';
+import {
+  copyStepsIn,
+  FAILOVER_PATIENCE_MS,
+  failoversFrom,
+  firstStepsIn,
+  forcedStartsIn,
+} from './disaster-steps.ts';
+import { lastResortsIn, repairsIn } from './moves.ts';
+import { helperOf, nextPollAt } from './plays.ts';
+import type { Rehearsal } from './rehearsal.ts';
+
+/** How often a failover that was refused is tried again. */
+const RETRY_MS = 2 * MINUTE;
+
+class Administrator {
+  readonly #play: Rehearsal;
+  readonly #world: World;
+  readonly #help: ReturnType<typeof helperOf>;
+  readonly #decidedAt: SimMs;
+  #repairs: PlanAction[];
+  /** What the choice of copies was last made for, and since when failovers have been tried. */
+  #chosenFor = '';
+  #triedSince: SimMs | null = null;
+  /** When to choose copies again even if nothing has happened. */
+  looksAt = Infinity;
+
+  constructor(play: Rehearsal) {
+    const { world } = play;
+    this.#play = play;
+    this.#world = world;
+    this.#help = helperOf(play, true);
+    this.#decidedAt = failoversFrom(world);
+    this.#repairs = repairsIn(world).filter(({ name, args }) =>
+      name === 'healFault'
+        ? !isDisaster(world.faults[args.fault].fault)
+        : !('vm' in args && world.vms[args.vm].loss),
+    );
+  }
+
+  *act(): Sliced<void> {
+    const [play, world] = [this.#play, this.#world];
+    this.#repairs = this.#repairs.filter((repair) => !play.take(repair));
+    for (const step of firstStepsIn(world)) play.take(step);
+    const attack = attackIn(world)?.attack;
+    if (attack?.containedAt === null) return;
+    // Only the end of a job or of a fault changes which machines need an order.
+    const state = [attack === undefined, queueJobsIn(world).length, allOf(world.faults).length].join();
+    if (state !== this.#chosenFor || world.now >= this.looksAt)
+      yield* this.#chooseCopies(attack === undefined);
+    this.#chosenFor = [attack === undefined, queueJobsIn(world).length, allOf(world.faults).length].join();
+    const isDecided = attack === undefined && world.now >= this.#decidedAt;
+    const lastResortFor = isDecided ? lastResortsIn(world) : () => null;
+    // The machines without files are most of those that are down, and looking at each at every poll would be quadratic.
+    for (const vm of new Set(play.downWithFiles))
+      if (isDecided || !isEncrypted(world.vms[vm])) yield this.#help(vm, lastResortFor);
+  }
+
+  *#chooseCopies(hasDirectory: boolean): Sliced<void> {
+    const [play, { now }] = [this.#play, this.#world];
+    const isDue = hasDirectory && now >= this.#decidedAt;
+    if (isDue) this.#triedSince ??= now;
+    const isPatient = now < (this.#triedSince ?? now) + FAILOVER_PATIENCE_MS;
+    const { failovers, orders, isOpen } = copyStepsIn(this.#world, isPatient);
+    let isDone = true;
+    for (const step of isDue ? failovers : []) yield void (isDone = play.take(step) && isDone);
+    if (isDue && !allOf(this.#world.sites).some(({ failover }) => failover?.endedAt === null))
+      for (const step of forcedStartsIn(this.#world)) play.take(step);
+    for (const step of orders) play.take(step);
+    const retries = isOpen && isPatient && (!isDone || failovers.length === 0);
+    this.looksAt = !hasDirectory ? Infinity : !isDue ? this.#decidedAt : retries ? now + RETRY_MS : Infinity;
+  }
+}
+
+export function* recoverFromDisaster(play: Rehearsal): Sliced<void> {
+  const { world } = play;
+  const from = world.now;
+  const administrator = new Administrator(play);
+  for (let seenNextEventId = 0; ;) {
+    if (world.nextFact !== seenNextEventId || world.now >= administrator.looksAt) {
+      seenNextEventId = world.nextFact;
+      yield* administrator.act();
+    }
+    const { looksAt } = administrator;
+    const endsAt = looksAt < Infinity ? Math.max(looksAt, play.endsAt) : play.endsAt;
+    if (world.now >= endsAt) return;
+    const due = world.nextFact === seenNextEventId ? play.nextAt() : world.now;
+    yield play.runUntil(Math.min(nextPollAt(play, from, due), looksAt, endsAt));
+  }
+}
+
+/** Returns the machines that a recovery does not start, because they were not meant to run when they lost their files. */
+export const leftOffIn = (world: World): VmId[] =>
+  readAll(world.vms).flatMap((vm) => (vm.loss?.resumes === false ? vm.id : []));

@@ -1,0 +1,182 @@
+/** Plays a disaster and the recovery plan on a copy, and measures what each machine and service has lost (R-2112). */
+import type { DisasterImpact, DisasterOutcome, MachineOutcome } from '../../../domain/backup/outcome.ts';
+import { intervalOf, lastScheduled } from '../../../domain/backup/points.ts';
+import type { Fault } from '../../../domain/faults.ts';
+import type { VmId } from '../../../domain/ids.ts';
+import { isEncrypted } from '../../../domain/machines/encryption.ts';
+import { isServing } from '../../../domain/machines/vm-status.ts';
+import type { Refusal } from '../../../domain/refusals.ts';
+import { inDependencyOrder } from '../../../domain/services/dependency-order.ts';
+import type { MemberId } from '../../../domain/services/service.ts';
+import { HOUR, MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
+import { sumOf } from '../../../../lib/format/numbers.ts';
+import { runToCompletion, type Sliced } from '../../../../lib/slices.ts';
+import { presentServices } from '../../business/services/defined.ts';
+import { expectedIntervals } from '../../business/services/states.ts';
+import { checkFault } from '../../faults/inject-and-heal.ts';
+import type { RandomSource } from '../../kernel/kernel.ts';
+import { allOf, readAll } from '../../kernel/small-tables.ts';
+import type { World } from '../../kernel/world.ts';
+import { holdsWork, wayBackOf } from '../../manage/recovery/way-back.ts';
+import { unavailableIn } from '../diagnosis/diagnose.ts';
+import { recoverFromDisaster } from './disaster-play.ts';
+import { vmsOfMember } from './rebuild-order.ts';
+import { Rehearsal } from './rehearsal.ts';
+
+type Machine = World['vms'][string];
+type Loss = Omit<MachineOutcome, 'vm' | 'downtimeMs'>;
+
+const NO_COPY = { store: null, pointAt: null };
+const NOTHING: Loss = { by: 'cluster', lostWorkMs: 0, worstLostWorkMs: 0, ...NO_COPY };
+
+/** `waitMs`: how much later the disaster could have struck without a newer copy. */
+const lossOf = (by: Loss['by'], pointAt: SimMs, lostWorkMs: SimMs, waitMs: SimMs): Loss => ({
+  by,
+  store: null,
+  pointAt,
+  lostWorkMs,
+  worstLostWorkMs: lostWorkMs + Math.max(0, waitMs),
+});
+
+const untilNextPoint = (world: World, id: MachineOutcome['store'], at: SimMs): SimMs => {
+  const store = id && world.stores[id];
+  return store ? lastScheduled(store, world.datacenter.startsAt, at) + intervalOf(store) - at : 0;
+};
+
+const failoverLossOf = (world: World, { replica, luns }: Machine, failsAt: SimMs): Loss | null => {
+  if (replica?.lastFailover && replica.lastFailover.at >= failsAt) {
+    const { pointAt, workLostMs } = replica.lastFailover;
+    const cycleMs = replica.frequencySeconds * SECOND;
+    // A point that is older than two cycles is an hourly one.
+    const isHourly = replica.recoveryPoints > 0 && failsAt - pointAt > 2 * cycleMs;
+    return lossOf('failover', pointAt, workLostMs, pointAt + (isHourly ? HOUR : cycleMs) - failsAt);
+  }
+  const { replication } = world.arrays[world.luns[luns[0]].array];
+  if (!replication?.takenOver || replication.takenOver.at < failsAt || replication.skipped.includes(luns[0]))
+    return null;
+  const { currentTo, workLostMs } = replication.takenOver;
+  const cycleMs = replication.kind === 'scheduled' ? replication.intervalMinutes * MINUTE : 0;
+  return lossOf('failover', currentTo, workLostMs, currentTo + cycleMs - failsAt);
+};
+
+/** A machine that still waits for its files at the end loses what its copy lacks, whenever it gets them. */
+const pendingLossOf = (world: World, vm: Machine, failsAt: SimMs): Loss => {
+  const back = wayBackOf(world, vm);
+  const point = back.way === 'restore' ? back.point : back.way === 'failover' ? back.copy : back;
+  if (!('at' in point)) return { by: null, lostWorkMs: null, worstLostWorkMs: null, ...NO_COPY };
+  const store = back.way === 'restore' ? back.point.store : null;
+  return { ...lossOf(null, point.at, failsAt - point.at, untilNextPoint(world, store, failsAt)), store };
+};
+
+const lossIn = (world: World, vm: Machine, failsAt: SimMs): Loss => {
+  if (vm.loss || isEncrypted(vm)) return pendingLossOf(world, vm, failsAt);
+  const { lastRestore } = vm;
+  if (lastRestore === null || lastRestore.at < failsAt) return failoverLossOf(world, vm, failsAt) ?? NOTHING;
+  const { point, workLostMs } = lastRestore;
+  if (point === null) return { ...NOTHING, by: 'reinstall' };
+  const store = point?.store ?? null;
+  const waitMs = point?.backup === undefined ? untilNextPoint(world, store, failsAt) : 0;
+  return { ...lossOf('restore', point?.at ?? failsAt - workLostMs, workLostMs, waitMs), store };
+};
+
+/** Adds what a step lost that went back to a checkpoint, since no record keeps that. */
+const withCheckpoints = (world: World, steps: DisasterOutcome['steps'], failsAt: SimMs): Map<VmId, Loss> =>
+  new Map(
+    steps.flatMap(({ name, args }) => {
+      if (name !== 'restoreCheckpoint') return [];
+      const at = world.vms[args.vm].checkpoints.find((it) => it.name === args.checkpoint)?.at;
+      return at !== undefined ? [[args.vm, lossOf('restore', at, failsAt - at, 0)] as const] : [];
+    }),
+  );
+
+type Losses = Pick<DisasterImpact, 'lostWorkMs' | 'worstLostWorkMs'>;
+
+/** Combines losses by `pick`, for which null, the loss of everything, is the largest. */
+const combined = (all: readonly Losses[], pick: (a: number, b: number) => number): Losses => {
+  const of = (key: keyof Losses) => {
+    const ms = all.length === 0 ? 0 : all.map((it) => it[key] ?? Infinity).reduce((a, b) => pick(a, b));
+    return ms === Infinity ? null : ms;
+  };
+  return { lostWorkMs: of('lostWorkMs'), worstLostWorkMs: of('worstLostWorkMs') };
+};
+
+/** A service is down while any of its users cannot work, and loses the most that it or anything that it needs loses. */
+function* servicesAfter(world: World, machines: readonly MachineOutcome[], failsAt: SimMs) {
+  const byVm = new Map(machines.map((it) => [it.vm, it]));
+  // Each node of a guest cluster has or reaches all its data.
+  const ofMember = (member: MemberId) =>
+    combined(
+      vmsOfMember(world, member).flatMap((vm) => byVm.get(vm) ?? []),
+      Math.min,
+    );
+  const { stretches } = yield* expectedIntervals(world, failsAt, Infinity, { contention: false });
+  const downs = Map.groupBy(
+    stretches.filter(({ lost }) => lost > 0),
+    ({ service }) => service,
+  );
+  const services = presentServices(world);
+  const losses = new Map<string, Losses>();
+  for (const { name, machines: own, needs } of inDependencyOrder(services))
+    losses.set(
+      name,
+      combined([...own.map(ofMember), ...needs.flatMap((it) => losses.get(it.service) ?? [])], Math.max),
+    );
+  return services.map(({ name }) => {
+    const ms = sumOf(downs.get(name) ?? [], ({ from, to }) => to - from);
+    return { name, downtimeMs: ms === Infinity ? null : ms, ...losses.get(name)! };
+  });
+}
+
+const applicationsAfter = ({ guestClusters }: World, failsAt: SimMs): DisasterOutcome['applications'] =>
+  allOf(guestClusters).map(({ id, outage, pastOutages }) => ({
+    guestCluster: id,
+    downtimeMs: outage ? null : Math.max(failsAt, pastOutages.at(0)?.to ?? 0) - failsAt,
+  }));
+
+export type DisasterOptions = { chance?: RandomSource | undefined };
+export type PlayedDisaster = { outcome: DisasterOutcome; world: World };
+
+/** Strikes at the present time of `before`, which is only read. The returned world is the copy at the end of the play. */
+export function* playDisasterInSlices(
+  before: World,
+  fault: Fault,
+  { chance }: DisasterOptions = {},
+): Sliced<PlayedDisaster | Refusal> {
+  const refusal = checkFault(before, fault);
+  if (refusal) return refusal;
+  const { now: failsAt } = before;
+  const play = new Rehearsal(before, new Set(unavailableIn(before)), { chance, fault });
+  yield* recoverFromDisaster(play);
+  const { world } = play;
+  const { steps, at: endsAt, down } = play.outcome();
+  const backAt = play.lastReturns();
+  const reverted = withCheckpoints(before, steps, failsAt);
+  const machines = readAll(before.vms)
+    .filter(isServing)
+    .map(({ id }): MachineOutcome => {
+      const vm = world.vms[id];
+      const loss = reverted.get(id) ?? lossIn(world, vm, failsAt);
+      const downtimeMs = down.has(id) ? null : (backAt.get(id) ?? failsAt) - failsAt;
+      const work = holdsWork(world, vm) ? loss : { ...loss, lostWorkMs: 0, worstLostWorkMs: 0 };
+      return { vm: id, downtimeMs, ...work, by: downtimeMs ? loss.by : null };
+    });
+  const services = yield* servicesAfter(world, machines, failsAt);
+  const copies = allOf(world.disasters).findLast(({ at }) => at === failsAt)?.copies ?? [];
+  const applications = applicationsAfter(world, failsAt);
+  return { outcome: { failsAt, endsAt, steps, machines, applications, services, copies }, world };
+}
+
+export const playDisasterOn = (
+  world: World,
+  fault: Fault,
+  options?: DisasterOptions,
+): PlayedDisaster | Refusal => runToCompletion(playDisasterInSlices(world, fault, options));
+
+export const playDisaster = (
+  world: World,
+  fault: Fault,
+  options?: DisasterOptions,
+): DisasterOutcome | Refusal => {
+  const played = playDisasterOn(world, fault, options);
+  return 'outcome' in played ? played.outcome : played;
+};

@@ -1,0 +1,68 @@
+/** The backups of a virtual machine that can be restored: the points of the stores, and its manual backups (R-2101). */
+import { backupsOf, chosenBackup, numberOfBackup, type Backup } from '../../../domain/backup/backup.ts';
+import type { RestorePoint } from '../../../domain/backup/disaster.ts';
+import { savedAt } from '../../../domain/connect/note.ts';
+import type { StoreId } from '../../../domain/ids.ts';
+import { isEncrypted, UNREADABLE } from '../../../domain/machines/encryption.ts';
+import { passThroughLuns } from '../../../domain/machines/virtual-disks.ts';
+import type { SimMs } from '../../../domain/units.ts';
+import { firstStoreOf, pointsOfVm, storeMBs, type ReadStore } from '../../hardware/stores.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { allOf } from '../../kernel/small-tables.ts';
+import type { Machine } from '../moving/route.ts';
+import type { ActionArgs } from '../../../domain/actions.ts';
+
+export const storeOf = (world: ReadWorld, id: StoreId | null | undefined): ReadStore | undefined =>
+  id ? world.stores[id] : undefined;
+
+const manualPoint = (world: ReadWorld, backup: Backup): RestorePoint => ({
+  at: backup.at,
+  store: firstStoreOf(world)?.id ?? null,
+  backup: numberOfBackup(backup),
+});
+
+/**
+ * Returns the backup that loses least, then the faster one: the newest that is not encrypted, and older than `before`.
+ * A manual backup cannot bring back a pass-through disk (R-1623).
+ */
+export const bestPointOf = (world: ReadWorld, vm: Machine, before: SimMs = Infinity): RestorePoint | null => {
+  const scheduled = allOf(world.stores).flatMap((store): RestorePoint[] => {
+    const at = pointsOfVm(world, store, vm).find((it) => it < before && !isEncrypted(vm, it));
+    return at === undefined ? [] : [{ at, store: store.id }];
+  });
+  const manual = backupsOf(vm).find(({ at, note }) => at < before && note !== UNREADABLE);
+  const all =
+    manual && passThroughLuns(vm).length === 0 ? [...scheduled, manualPoint(world, manual)] : scheduled;
+  const rateOf = ({ store }: RestorePoint) =>
+    storeMBs(world, world.hosts[vm.lastHost].site, storeOf(world, store));
+  return all.sort((a, b) => b.at - a.at || rateOf(b) - rateOf(a)).at(0) ?? null;
+};
+
+/** Returns the contents of a point, or undefined if it no longer exists. */
+export const backupAt = (
+  world: ReadWorld,
+  vm: Machine,
+  { at, store, backup }: RestorePoint,
+): Backup | undefined => {
+  if (backup !== undefined) return chosenBackup(vm, backup);
+  const from = storeOf(world, store);
+  return from && pointsOfVm(world, from, vm).find((it) => it <= at) === at
+    ? { at, note: savedAt(vm.note, at) }
+    : undefined;
+};
+
+/** Returns the point that a restore names. By default, that is the newest manual backup, or else the best point. */
+export const chosenPoint = (
+  world: ReadWorld,
+  vm: Machine,
+  { backup, store, pointAt }: Pick<ActionArgs['restoreVm'], 'backup' | 'store' | 'pointAt'>,
+): RestorePoint | null => {
+  if (store !== undefined) {
+    const isChosen = (it: SimMs) => (pointAt === undefined ? !isEncrypted(vm, it) : it === pointAt);
+    const at = pointsOfVm(world, world.stores[store], vm).find(isChosen);
+    return at === undefined ? null : { at, store };
+  }
+  const manual = chosenBackup(vm, backup);
+  if (manual) return manualPoint(world, manual);
+  return backup === undefined ? bestPointOf(world, vm) : null;
+};

@@ -1,0 +1,139 @@
+/**
+ * Begins the restores and installations that can begin (R-2109). A store restores one machine at a time, in the order
+ * given; a machine without room lets the next ones pass. Installations run side by side.
+ */
+import type { LossBlocker } from '../../../domain/backup/disaster.ts';
+import type { CauseId, HostId, JobId, StoreId, VmId } from '../../../domain/ids.ts';
+import { isActive } from '../../../domain/machines/vm-status.ts';
+import { attackIn } from '../../hardware/disasters.ts';
+import { reachesStore, siteOfStore } from '../../hardware/stores.ts';
+import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
+import { completeStep, endJob } from '../../vmm/job.ts';
+import { updatePauses } from '../backup/pauses.ts';
+import { backupAt, storeOf } from '../backup/points.ts';
+import type { Machine } from '../moving/route.ts';
+import {
+  assessedAt,
+  dispatchesDue,
+  isOfDirectory,
+  queueJobsIn,
+  requestDispatch,
+  type QueueJob,
+} from './queues.ts';
+import { beginRebuild, dropRebuildWork, interruptRebuild, whyInterrupted } from './rebuild.ts';
+import { lacksHome, Room } from './room.ts';
+import { updateServers } from './servers.ts';
+import { checkBackupWork } from '../backup/rules.ts';
+
+const isCopying = (world: ReadWorld, { queue }: QueueJob): boolean =>
+  queue.running.length === 1 && world.vms[queue.running[0]].loss!.rebuild!.work!.stage === 'copying';
+
+const isStoreBusy = (world: ReadWorld, store: StoreId | null): boolean =>
+  queueJobsIn(world).some((job) => job.queue.store === store && isCopying(world, job));
+
+const isStoreUp = (world: ReadWorld, id: StoreId | null): boolean => {
+  const store = storeOf(world, id);
+  return !store || reachesStore(world, siteOfStore(world, store), store);
+};
+
+/** Returns what a machine in a queue waits for. */
+export const awaitedBy = (world: ReadWorld, vm: Machine): LossBlocker['step'] => {
+  const { job, point } = vm.loss!.rebuild!;
+  const attack = attackIn(world)?.attack;
+  if (attack && !isOfDirectory(world.jobs[job]))
+    return attack.containedAt === null ? 'containment' : 'directory';
+  if (assessedAt(world, vm) > world.now) return 'assessment';
+  if (point && !isStoreUp(world, point.store)) return 'store';
+  if (lacksHome(world, vm)) return 'hardware';
+  return point && isStoreBusy(world, point.store) ? 'queued' : 'room';
+};
+
+/** Work that was under way when the files were lost ends within minutes, and must not find new ones. */
+const isAtRest = ({ phase, move, migration, backupWork, fileWork }: Machine): boolean =>
+  !isActive(phase) && !move && !migration && !backupWork && (!fileWork || fileWork.kind === 'merge');
+
+const beginNext = (ctx: Ctx, job: QueueJob, room: Room): void => {
+  const { world } = ctx;
+  const { store, waiting } = job.queue;
+  const isRestore = waiting.length > 0 && world.vms[waiting[0]].loss!.rebuild!.point !== null;
+  if (isRestore && (isStoreBusy(world, store) || !isStoreUp(world, store))) return;
+  const isReached = (host: HostId) => reachesStore(world, world.hosts[host].site, storeOf(world, store));
+  const begun = new Set<VmId>();
+  for (const id of waiting) {
+    const vm = world.vms[id];
+    const place = assessedAt(world, vm) <= world.now && isAtRest(vm) && room.placeFor(vm, isReached);
+    if (!place) continue;
+    room.take(vm, place.host);
+    beginRebuild(ctx, id, place);
+    begun.add(id);
+    if (isRestore) break;
+  }
+  if (begun.size === 0) return;
+  ctx.edit('jobs', job.id).queue!.waiting = waiting.filter((id) => !begun.has(id));
+  if (!isOfDirectory(job) && job.steps[0].state === 'running') completeStep(ctx, job.id, job.because);
+};
+
+/** Rule: begins what can begin, and completes the jobs that have no machine left. */
+export const dispatch: Rule = (ctx) => {
+  const { world } = ctx;
+  dispatchesDue.delete(world);
+  const jobs = queueJobsIn(world);
+  const open = attackIn(world) ? jobs.filter(isOfDirectory) : jobs;
+  let room: Room | undefined;
+  for (const job of open)
+    if (job.queue.waiting.length > 0) beginNext(ctx, job, (room ??= new Room(world, jobs)));
+  for (const job of jobs) {
+    if (job.queue.waiting.length + job.queue.running.length > 0) continue;
+    if (isOfDirectory(job)) giveUpQueue(ctx, job.id, ctx.cause, 'failed');
+    while (job.state === 'running') completeStep(ctx, job.id, ctx.cause);
+  }
+};
+
+/** Ends a job. Its machines stay without files, except encrypted ones whose files were not yet touched. */
+export const giveUpQueue = (ctx: Ctx, id: JobId, cause: CauseId, state?: 'failed'): void => {
+  const job = ctx.edit('jobs', id);
+  const [waiting, running] = [job.queue!.waiting, [...job.queue!.running]];
+  for (const vm of running) dropRebuildWork(ctx, vm, cause);
+  for (const vm of [...waiting, ...running]) ctx.edit('vms', vm).loss!.rebuild = undefined;
+  for (const vm of waiting)
+    if (ctx.world.vms[vm].loss!.by === 'encryption') ctx.edit('vms', vm).loss = undefined;
+  job.queue!.waiting = [];
+  if (isOfDirectory(job)) ctx.edit('faults', attackIn(ctx.world)!.id).work = undefined;
+  if (state) endJob(ctx, job, state, cause);
+  requestDispatch(ctx, cause);
+};
+
+/** A later disaster can take the backups that a job was to restore. */
+const checkBackups = (ctx: Ctx, job: QueueJob): void => {
+  const { world } = ctx;
+  const vm = job.queue.waiting.find((id) => {
+    const { point } = world.vms[id].loss!.rebuild!;
+    return point !== null && !backupAt(world, world.vms[id], point);
+  });
+  if (vm === undefined) return;
+  giveUpQueue(
+    ctx,
+    job.id,
+    ctx.emit('restoreFailed', { vm }, { data: { why: 'its backup was lost' } }),
+    'failed',
+  );
+};
+
+/** Rule: something has failed, returned or made room. `isFault`: only a fault can take a backup. */
+export const followHardware =
+  (isFault: boolean): Rule =>
+  (ctx) => {
+    const { world } = ctx;
+    updatePauses(ctx);
+    updateServers(ctx);
+    if (isFault) checkBackupWork(ctx);
+    const jobs = world.nextId.recovery ? queueJobsIn(world) : [];
+    for (const job of jobs) {
+      for (const id of job.queue.running.toReversed()) {
+        const why = whyInterrupted(world, world.vms[id]);
+        if (why !== null) interruptRebuild(ctx, id, why);
+      }
+      if (isFault) checkBackups(ctx, job);
+    }
+    if (jobs.length > 0) requestDispatch(ctx, ctx.cause);
+  };

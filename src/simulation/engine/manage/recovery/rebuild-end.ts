@@ -1,0 +1,151 @@
+/** A machine that was restored or installed anew gets its files, and starts (R-2109, R-2110). */
+import { copyLossText } from '../../../domain/array-replication/loss.ts';
+import { backupLoss } from '../../../domain/backup/backup.ts';
+import type { RebuildWork } from '../../../domain/backup/disaster.ts';
+import { recoveryTime } from '../../../domain/backup/recovery-times.ts';
+import type { CauseId, HostId, VmId } from '../../../domain/ids.ts';
+import { ENCRYPTED_COPY, UNREADABLE } from '../../../domain/machines/encryption.ts';
+import { SECOND } from '../../../domain/units.ts';
+import { formatDuration } from '../../../../lib/format/format.ts';
+import { sumOf } from '../../../../lib/format/numbers.ts';
+import { checkSettled } from '../../checks/cluster-checks.ts';
+import { changeOwner, beginOffline } from '../../cluster/groups/group.ts';
+import { isEligible } from '../../cluster/groups/failover-policy.ts';
+import { resourcesOf, vmsOf } from '../../cluster/resources/resource.ts';
+import { setWanted } from '../../cluster/resources/wanted.ts';
+import { guestSubnetsOn, hasSubnetOf } from '../../hardware/network.ts';
+import { endLoss } from '../../hyperv/lost-files.ts';
+import { putOnDisk } from '../../hyperv/note.ts';
+import { discardState } from '../../hyperv/power.ts';
+import { changeFiles, dropMemory, dropWork } from '../../hyperv/vm-files.ts';
+import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
+import { takeOut } from '../../kernel/list.ts';
+import { completeStep } from '../../vmm/job.ts';
+import { backupAt } from '../backup/points.ts';
+import { changeLun } from '../backup/restore.ts';
+import { restoreLossMs } from '../discarded-work.ts';
+import { resumeAfterMove } from '../moving/ending.ts';
+import type { Machine } from '../moving/route.ts';
+import { checkHostInService } from '../moving/target.ts';
+import { endAttack } from './directory.ts';
+import { isOfDirectory, requestDispatch } from './queues.ts';
+import { continueAs, interruptRebuild, whyInterrupted } from './rebuild.ts';
+import { joinsClusterOn } from './room.ts';
+
+/** A backup has the disks as the guest saw them, in one file each, and no checkpoints. */
+const dropCheckpoints = (ctx: Ctx, id: VmId, cause: CauseId): void =>
+  changeFiles(ctx, id, cause, (vm) => {
+    for (const checkpoint of vm.checkpoints) dropMemory(ctx, vm, checkpoint);
+    vm.disks = vm.disks.map((disk, i) => {
+      const wholeMB = disk.usedMB + sumOf(vm.checkpoints, ({ files }) => files[i]);
+      const usedMB = Math.min(disk.sizeMB, wholeMB);
+      ctx.edit('luns', disk.lun).usedMB -= wholeMB - usedMB;
+      return { ...disk, usedMB };
+    });
+    Object.assign(vm, { checkpoints: [], checkpoint: null });
+  });
+
+/** Emits the event that a machine has files again, and records what it has lost. */
+const noteResult = (ctx: Ctx, vm: Machine, { lun }: RebuildWork): CauseId => {
+  const { world } = ctx;
+  const { point } = vm.loss!.rebuild!;
+  const ids = { vm: vm.id, lun: lun ?? vm.luns[0] };
+  const result = { at: world.now, workLostMs: 0, downtimeMs: null, point };
+  ctx.edit('vms', vm.id).lastRestore = result;
+  if (point === null) return ctx.emit('vmInstalled', ids);
+  const note = backupAt(world, vm, point)?.note;
+  // Only an earlier recovery can have discarded some of that work already, and to look for one takes time.
+  const hasRecovered = vm.backupPauses !== undefined || vm.pastOutages.length > 0;
+  result.workLostMs = hasRecovered ? restoreLossMs(world, vm, point) : backupLoss(vm, point).workLostMs;
+  const { workLostMs } = result;
+  const data = {
+    lost: copyLossText({ workLostMs }),
+    workLostMs,
+    backupAt: point.at,
+    ...(note === UNREADABLE && ENCRYPTED_COPY),
+  };
+  return ctx.emit('backupRestored', { ...ids, ...(point.store && { store: point.store }) }, { data });
+};
+
+/** Whether the group of a machine can go to the host that has the memory for it. */
+const mayMoveTo = (world: ReadWorld, vm: Machine, host: HostId): boolean => {
+  const { group } = vm;
+  const { node } = world.hosts[host];
+  if (group === null || node === null || [null, node].includes(world.groups[group].owner)) return false;
+  const isFree = !checkSettled(world, group, 'vm') && !checkHostInService(world, vm, host, true);
+  return isFree && vmsOf(world, group).length === 1 && isEligible(world, group, node);
+};
+
+const start = (ctx: Ctx, vm: Machine, host: HostId, cause: CauseId): void => {
+  const { world } = ctx;
+  if (!mayMoveTo(world, vm, host)) return resumeAfterMove(ctx, vm.id, cause);
+  const group = ctx.edit('groups', vm.group!);
+  setWanted(ctx, group.resources, true, vm.name, cause);
+  Object.assign(group, { tried: [], retryAt: null });
+  const isOffline = resourcesOf(world, group).every(({ state }) => state === 'Offline');
+  (isOffline ? changeOwner : beginOffline)(ctx, group.id, world.hosts[host].node!, 'move', cause);
+};
+
+const finish = (ctx: Ctx, vm: Machine, work: RebuildWork): CauseId => {
+  const { world } = ctx;
+  const { id } = vm;
+  const { resumes, rebuild } = vm.loss!;
+  const note = rebuild!.point && backupAt(world, vm, rebuild!.point)?.note;
+  const eventId = noteResult(ctx, vm, work);
+  discardState(ctx, id, eventId);
+  dropWork(ctx, id);
+  if (vm.checkpoints.length > 0) dropCheckpoints(ctx, id, eventId);
+  putOnDisk(ctx, id, note ?? '');
+  if (work.lun !== null)
+    changeLun(ctx, id, { ...work, clustered: joinsClusterOn(world, work.host) }, eventId);
+  // On another subnet, whoever restores the machine gives it an address there.
+  if (!hasSubnetOf(world, world.hosts[work.host], vm))
+    ctx.edit('vms', id).subnet = guestSubnetsOn(world, world.hosts[work.host])[0];
+  takeOut(ctx.edit('jobs', rebuild!.job).queue!.running, id);
+  endLoss(ctx, id, eventId);
+  ctx.edit('vms', id).lastFact = eventId;
+  if (resumes) start(ctx, vm, work.host, eventId);
+  return eventId;
+};
+
+/** A machine changes its cluster resources only while both clusters know who is a member. */
+const mustWait = (world: ReadWorld, vm: Machine, { host, lun }: RebuildWork): boolean => {
+  const clusters = [world.hosts[host].cluster, vm.group && world.groups[vm.group].cluster];
+  const components = clusters.flatMap((id) => (id && world.clusters[id].component) ?? []);
+  return lun !== null && components.some((id) => world.components[id].phase.kind !== 'stable');
+};
+
+/** Rule: a stage of the work on a machine is due to end, unless the work was interrupted meanwhile. */
+export const continueRebuild: Rule<'vm'> = (ctx, { vm: id }) => {
+  const { world, cause } = ctx;
+  const vm = world.vms[id];
+  const { work, job } = vm.loss?.rebuild ?? {};
+  if (!job || work?.until !== world.now) return;
+  requestDispatch(ctx, cause);
+  const why = whyInterrupted(world, vm);
+  if (why !== null) return interruptRebuild(ctx, id, why);
+  const isDirectory = isOfDirectory(world.jobs[job]);
+  if (isDirectory && work.stage === 'copying') {
+    const ms = recoveryTime(world.money, 'repairDirectory');
+    const eventId = ctx.emit('directoryRepairing', { vm: id }, { data: { time: formatDuration(ms) } });
+    if (world.jobs[job].steps[0].state === 'running') completeStep(ctx, job, eventId);
+    return continueAs(
+      ctx,
+      id,
+      { ...work, stage: 'repairing', since: world.now, until: world.now + ms },
+      eventId,
+    );
+  }
+  if (mustWait(world, vm, work)) return continueAs(ctx, id, { ...work, until: world.now + SECOND }, cause);
+  const eventId = finish(ctx, vm, work);
+  if (isDirectory) endAttack(ctx, eventId);
+};
+
+/** Rule: users can work with a machine that was restored or installed anew. */
+export const noteAvailable: Rule<'vm'> = (ctx, { vm: id }) => {
+  const { lastRestore, pastOutages, outage } = ctx.world.vms[id];
+  if (outage !== null || lastRestore?.downtimeMs !== null) return;
+  const downtimeMs = ctx.world.now - (pastOutages.at(0)?.from ?? lastRestore.at);
+  ctx.edit('vms', id).lastRestore!.downtimeMs = downtimeMs;
+  ctx.emit('restoredVmAvailable', { vm: id }, { data: { downtime: formatDuration(downtimeMs) } });
+};

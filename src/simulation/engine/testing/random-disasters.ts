@@ -1,0 +1,83 @@
+/** Random backup stores, disasters, and actions of a recovery. */
+import type { BACKUP_ACTIONS } from '../../domain/backup/action-rows.ts';
+import type { ScenarioStore } from '../../domain/backup/stores.ts';
+import type { Fault } from '../../domain/faults.ts';
+import type { Args } from '../../protocol/commands.ts';
+import type { Engine } from '../engine.ts';
+import type { World } from '../kernel/world.ts';
+import type { Dice } from './dice.ts';
+
+const anySettings = (dice: Dice) => ({
+  protection: dice.pick(['online', 'offline', 'immutable'] as const),
+  firstAt: dice.pick(['22:00', '08:00', '03:30']),
+  everyHours: dice.pick([1, 4, 24, 24, 168]),
+  keep: dice.pick([1, 2, 7, 14, 30]),
+  restoreMBs: dice.pick([20, 100, 300]),
+});
+
+/** `sites` and `vms` are the names that the datacenter has. */
+export const anyStore = (
+  dice: Dice,
+  name: string,
+  sites: readonly string[],
+  vms: readonly string[],
+): ScenarioStore => ({
+  name,
+  ...anySettings(dice),
+  ...(dice.roll() < 0.6 && (sites.length > 0 ? { site: dice.pick(sites) } : { outside: false })),
+  ...(dice.roll() < 0.3 && { machines: vms.filter(() => dice.roll() < 0.6) }),
+});
+
+export const anyDisaster = ({ arrays, sites }: World, dice: Dice): Fault => {
+  const lot = dice.roll();
+  if (lot < 0.3) return { kind: 'ransomwareAttack' };
+  if (lot < 0.65 && Object.keys(arrays).length > 0)
+    return { kind: 'arrayDestroyed', array: dice.pick(Object.values(arrays)).id };
+  const all = Object.values(sites);
+  return all.length > 0
+    ? { kind: 'siteDestroyed', site: dice.pick(all).id }
+    : { kind: 'datacenterDestroyed' };
+};
+
+const anyStoreId = ({ stores }: World, dice: Dice) =>
+  dice.pick([...Object.values(stores).map(({ id }) => id), 'store:0' as const]);
+
+/** Picks some machines, lost ones if there are any. */
+const someMachines = ({ vms }: World, dice: Dice) => {
+  const all = Object.values(vms);
+  const lost = all.filter(({ loss }) => loss && !loss.rebuild);
+  return (lost.length > 0 ? lost : all).flatMap(({ id }) => (dice.roll() < 0.3 ? id : []));
+};
+
+type Choices = {
+  [N in Exclude<keyof typeof BACKUP_ACTIONS, 'backUpVm' | 'restoreVm'>]: (
+    engine: Engine,
+    dice: Dice,
+  ) => { name: N; args: Args<N> };
+};
+
+export const DISASTER_GENERATORS: Choices = {
+  addBackupStore: (_, dice) => ({
+    name: 'addBackupStore',
+    args: { name: dice.pick(['NAS', 'Tape', 'Cloud']), ...anySettings(dice) },
+  }),
+  changeBackupStore: ({ world }, dice) => ({
+    name: 'changeBackupStore',
+    args: { store: anyStoreId(world, dice), ...anySettings(dice) },
+  }),
+  removeBackupStore: ({ world }, dice) => ({
+    name: 'removeBackupStore',
+    args: { store: anyStoreId(world, dice) },
+  }),
+  replaceHardware: () => ({ name: 'replaceHardware', args: {} }),
+  containAttack: () => ({ name: 'containAttack', args: {} }),
+  recoverDirectory: () => ({ name: 'recoverDirectory', args: {} }),
+  restoreMachines: ({ world }, dice) => ({
+    name: 'restoreMachines',
+    args: { vms: someMachines(world, dice) },
+  }),
+  installAnew: ({ world }, dice) => ({
+    name: 'installAnew',
+    args: { vms: someMachines(world, dice).slice(0, 1) },
+  }),
+};

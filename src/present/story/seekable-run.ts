@@ -3,6 +3,7 @@
  * The story has its own engine in the page and its own store, so it never changes the open datacenter. It was checked
  * before, so no action is refused.
  */
+import { hasRealNames } from '../../simulation/domain/import/real-names.ts';
 import { businessImpactIn } from '../../simulation/engine/answers/business-impact.ts';
 import { servicesOfDesign } from '../../simulation/engine/answers/design-services.ts';
 import { workIn } from '../../simulation/engine/answers/work.ts';
@@ -50,6 +51,7 @@ export const createSeekableRun = (
   const vmsOf = (hosts: readonly HostId[]) =>
     new Set(homes.flatMap(({ id, home }) => (hosts.includes(home) ? id : [])));
   if (!marks) run.player.runUntil(scenario.untilMs);
+  const marked = hasRealNames(scenario) && { realNames: true as const };
   let seq = 0;
   const frameAt = (at: SimMs): Frame => {
     const isBack = at < run.take.engine.world.now;
@@ -67,7 +69,7 @@ export const createSeekableRun = (
       transport: { mode: 'paused', speed: 1, reached: 0 },
       ...(full ? fullContent(world) : { changed: {}, removed: {}, events: [] }),
       ...(full && { diagnosis: forFrames(diagnose(world)) }),
-      datacenter: full ? replayedInfo(world, seq) : null,
+      datacenter: full ? { ...replayedInfo(world, seq), ...marked } : null,
     });
   };
   return {

@@ -15,6 +15,7 @@ import { openDesign } from '../../../simulation/engine/business/figures/open-des
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 import { machinesIn, machinesOffOnPurpose, disksMB, plannedIn } from './machines.ts';
+import { ownNamesIn } from './own-names.ts';
 import { ownedPart } from './owned.ts';
 import { spaceMB } from './sizing.ts';
 import { assumes, isProposed, obsoleteIn, writtenOffIn } from './invented.ts';
@@ -45,6 +46,9 @@ export type Baseline = {
   hostOf: ReadonlyMap<string, string>;
   /** The space that the machines of each cluster need, with room to grow. */
   spaceOf: ReadonlyMap<string | undefined, number>;
+  /** The names of the sites, that of the first host first, and of the arrays by their ids. */
+  siteNames: readonly string[];
+  arrayNames: ReadonlyMap<string, string>;
   /** How many machines are off on purpose. */
   stopped: number;
 };
@@ -183,6 +187,8 @@ export const baselineOf = (world: World, file: Scenario, imported: ImportFinding
         ),
       ]),
     ),
+    siteNames: ownNamesIn(world).sites,
+    arrayNames: new Map(Object.values(world.arrays).map(({ id, name }) => [id, name])),
     stopped: machinesOffOnPurpose(world, imported).size,
   };
 };

@@ -32,6 +32,7 @@ export const closedSitesText = (context: ProposalContext): string => {
   const sites = shown.flatMap(({ hosts }) => (hosts ? [hosts] : []));
   if (sites.length === 0) {
     const hadMore = shown.length > 0 || (!source.reuses && baseline.owned.sites > 1);
+    if (hadMore && design.sites === 1 && !baseline.imported) return listed(baseline.siteNames.slice(1), 3);
     return hadMore && design.sites === 1
       ? `all sites but one${staysApart(context) ? ' for each cluster' : ''}`
       : '';

@@ -25,7 +25,7 @@ const designServersOf = ({ servers = [], hosts, vms }: Scenario): ScenarioServer
 
 /** Returns the datacenter without hardware and virtual machines. It leaves out what needs a machine that `setup` lacks. */
 export const companyIn = (setup: Scenario): Scenario => {
-  const { name, seed, startsAt, timing, customers, untilMs, vms } = setup;
+  const { name, seed, startsAt, timing, customers, runbook, untilMs, vms } = setup;
   const states = new Map(vms.map((vm) => [vm.name, vm.state]));
   const guestClusters = (setup.guestClusters ?? [])
     // A datacenter file cannot describe a stopped guest cluster, so it is left out.
@@ -54,6 +54,7 @@ export const companyIn = (setup: Scenario): Scenario => {
     servers,
     ...businessFor({ vms, guestClusters, servers }, setup),
     ...(customers && { customers }),
+    ...(runbook && { runbook }),
     ...(hasRealNames(setup) && { realNames: true }),
   };
 };

@@ -7,8 +7,10 @@ import { addReplicaHost, addScenarioSite } from '../../../simulation/what-if/cha
 import { addBareHosts, type DatacenterDraft, freeComputerName } from './hardware.ts';
 import { type SizedHostGroup, spaceMB } from './sizing.ts';
 
-export const addSecondSite = ({ file }: DatacenterDraft): string =>
-  addScenarioSite(file, file.hosts, { site: DEFAULT_SITE.name, directory: 'DC-B' });
+export const addSecondSite = ({ file, names }: DatacenterDraft): string => {
+  const [first, site = DEFAULT_SITE.name] = names.sites;
+  return addScenarioSite(file, file.hosts, { first, site, directory: 'DC-B' });
+};
 
 /** Without a `site`, the hosts stand beside the others. */
 export const addReplicaHosts = (

@@ -19,6 +19,7 @@ import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 import { asArray } from '../../../simulation/scenario/pools.ts';
 import { freeName } from '../../../simulation/what-if/changes/edit.ts';
+import type { OwnNames } from './own-names.ts';
 import type { WorkloadVm } from './machines.ts';
 import {
   drivesFor,
@@ -37,6 +38,7 @@ export type DatacenterDraft = {
   array: ArrayKind;
   fabric: FabricKey;
   switches: 1 | 2;
+  names: OwnNames;
   /** Owned hosts, whose names no new one may take. */
   reserved?: readonly { name: string }[];
   /** The size of owned drives, and how many each node keeps. */
@@ -200,7 +202,8 @@ export const addSizedCluster = (
           'plain',
         ),
   );
-  const [name, luns] = [freeName('HVCLUSTER01', file.clusters), volumes.map(({ lun }) => lun)];
+  const name = freeName(draft.names.clusterOf(group.hosts.flat()) ?? 'HVCLUSTER01', file.clusters);
+  const luns = volumes.map(({ lun }) => lun);
   const witness = storage === 'array' && !isStretched ? `${name}-Witness` : null;
   const defaults = defaultSettings(os);
   file.clusters.push({

@@ -23,6 +23,7 @@ import {
   withFabricFor,
 } from './hardware.ts';
 import { companyIn, untiedIn } from './company.ts';
+import { ownNamesIn } from './own-names.ts';
 import { machinesIn } from './machines.ts';
 import {
   type SizedHostGroup,
@@ -166,7 +167,7 @@ export const builderFor = (
     // A second switch gains nothing for a host without failover.
     const switches = storage === 'local' && !copy ? 1 : 2;
     const draft = withFabricFor(
-      { file, market, switches, ...storageLike(world, market), ...parts.draft },
+      { file, market, switches, names: ownNamesIn(world), ...storageLike(world, market), ...parts.draft },
       groups,
       copy === 'stretched',
     );

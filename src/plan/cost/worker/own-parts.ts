@@ -1,5 +1,6 @@
 /** Builds a recipe (a standard design) from owned hosts, arrays and drives, and buys the rest. */
 
+import { nameKey } from '../../../simulation/domain/names.ts';
 import { sizeHosts } from '../../../simulation/domain/hosts/size-hosts.ts';
 import { type Design, devicesOf } from '../../../simulation/domain/business-figures/designs.ts';
 import type { Host } from '../../../simulation/domain/records/hardware.ts';
@@ -91,6 +92,13 @@ const choicesFrom = (stock: readonly Host[], wanted: SizingRequirements, need: N
   return groups.sort((a, b) => a.hosts.length - b.hosts.length || coresIn(a) - coresIn(b));
 };
 
+/** Gives reused storage its present name, unless the design has that name already. */
+const renameArray = ({ arrays }: Scenario, array: { name: string }, name: string): void => {
+  if (arrays.some((it) => nameKey(it.name) === nameKey(name))) return;
+  for (const { replication } of arrays) if (replication?.to === array.name) replication.to = name;
+  array.name = name;
+};
+
 const storageOf = (world: World, owned: Design) => {
   const arrays = orderedArraysOf(owned)
     .map(({ id }) => world.arrays[id])
@@ -119,8 +127,14 @@ const storageOf = (world: World, owned: Design) => {
       }),
     }),
     finish: (file: Scenario) => {
-      for (const { made, had } of pairsIn(file))
+      for (const { made, had } of pairsIn(file)) {
         made.capacityMB = Math.max(made.capacityMB ?? 0, had.capacityMB);
+        renameArray(file, made, had.name);
+      }
+      const madePool = file.arrays.find((it) => it.pool);
+      const hadPool = Object.values(world.arrays).find((it) => it.pool === pool);
+      if (madePool && hadPool && madePool.pool!.driveGB === pool?.driveGB)
+        renameArray(file, madePool, hadPool.name);
       // Two sites that already use a domain controller elsewhere need no new one.
       if (
         file.sites &&

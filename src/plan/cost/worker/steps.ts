@@ -1,6 +1,5 @@
 /** Lists what a design keeps, builds, changes and retires, in words that need no other page. */
 
-import { countedItems } from '../model/bill-items.ts';
 import { type DesignSteps, regroupingsOf } from '../model/table.ts';
 import {
   type Design,
@@ -74,13 +73,40 @@ const changesOf = (context: ProposalContext): string[] => [
   ...(context.stays ? context.shown('ha-off', 'monitoring-off').map(evidenceFixText) : []),
 ];
 
+/** The most names that a step lists. */
+const MAX_NAMED = 4;
+
+/** Counts things, and names them if all their names are known. */
+const counted = (count: number, noun: string, names: readonly string[]): string | [] => {
+  if (count <= 0) return [];
+  const isNamed = names.length === count && count <= MAX_NAMED;
+  return formatQuantity(count, noun) + (isNamed ? ` (${names.join(', ')})` : '');
+};
+
+/** An import's arrays and sites are assumed, and its caveats name the hosts. */
+const retiredNames = ({ design, reused, baseline, world }: ProposalContext) => {
+  const { owned, imported, siteNames, arrayNames } = baseline;
+  if (imported) return { hosts: [], arrays: [], sites: [] };
+  const kept = new Set(Object.values(world.arrays).map(({ name }) => name));
+  return {
+    // A node that an earlier fix retired has only an id as its name.
+    hosts: hostSizesOf(owned).flatMap(({ id, name }) =>
+      name === id || reused.hosts.includes(name!) ? [] : name!,
+    ),
+    arrays: devicesOf(owned)
+      .flatMap(({ id }) => arrayNames.get(id) ?? [])
+      .filter((name) => reused.arrays === 0 || !kept.has(name)),
+    sites: siteNames.slice(design.sites),
+  };
+};
+
 export const designStepsOf = (context: ProposalContext): DesignSteps => {
   const { design, reused, baseline } = context;
   const { owned, isProposed } = baseline;
   const [had, kept] = isProposed ? [0, 0] : [hostSizesOf(owned).length, reused.hosts.length];
   const arrays = isProposed ? 0 : devicesOf(owned).length;
   const keptArrays = Math.min(arrays, reused.arrays);
-  const closes = closedSitesText(context);
+  const [closes, names] = [closedSitesText(context), retiredNames(context)];
   return {
     keeps: [
       ...(kept > 0 ? [`${kept < had ? `${kept} of ` : ''}our ${had > 1 ? `${had} hosts` : 'host'}`] : []),
@@ -88,11 +114,13 @@ export const designStepsOf = (context: ProposalContext): DesignSteps => {
     ],
     builds: buildsOf(context),
     changes: changesOf(context),
-    retires: countedItems(
-      [had - kept, 'host'],
-      [arrays - keptArrays, 'array'],
-      [closes ? 0 : owned.sites - design.sites, 'site'],
-    ),
+    retires: [
+      counted(had - kept, 'host', names.hosts),
+      counted(arrays - keptArrays, 'array', names.arrays),
+      counted(closes ? 0 : owned.sites - design.sites, 'site', names.sites),
+    ]
+      .flat()
+      .join(', '),
     closes,
     ...(addsSite(context) && { addsSite: true }),
   };

@@ -101,6 +101,8 @@ export const stageDesign = (job: RisksJob, source: DesignSource, outcome: Failur
     ...setup,
     // Figures of its own keep a presenter from entering others, which the written amounts would not follow.
     money: { perHour: {}, ...setup.money },
+    // A talk is passed around, and shows no owners or phone numbers.
+    runbook: undefined,
     orders: [],
     randomFaults: [],
     expect: [],

@@ -52,8 +52,13 @@ const SHORT_LABELS: Partial<Record<AppKey, string>> = {
   desktop: 'PC',
 };
 
-export const titlesOf = ({ app, name }: Vm): string[] =>
-  app === 'none' ? [name] : [APP_LABELS[app], SHORT_LABELS[app] ?? APP_LABELS[app]];
+/** An audience knows the machines of its own company by name, and those of a sample only by what they do. */
+export const titlesOf = ({ app, name }: Vm, { datacenter }: DatacenterState): string[] => {
+  if (app === 'none') return [name];
+  const short = SHORT_LABELS[app] ?? APP_LABELS[app];
+  if (!datacenter?.realNames) return [APP_LABELS[app], short];
+  return name.length > short.length ? [name, short] : [name];
+};
 
 /**
  * Returns the appearance of a guest cluster member. Once it has rejoined, it shows its role and does not wait for an
@@ -120,9 +125,10 @@ export const stageMachineOf = (
   const own = appearanceOf(vm, tile, view.newsSince);
   const look = partners ? partnerAppearance(vm, partners, own) : own;
   const isForward = focus.includes(vm);
-  const words = [...(view.camera.isPlain ? serviceOf(vm, view) : []), ...titlesOf(vm)];
+  const words = [...(view.camera.isPlain ? serviceOf(vm, view) : []), ...titlesOf(vm, state)];
   const hasTwin =
     isForward &&
+    !state.datacenter?.realNames &&
     focus.some((other) => other !== vm && other.app === vm.app && other.guestCluster !== vm.guestCluster);
   const blocker = blockedIn(state, vm.id)?.blocker;
   const isUnderWay = look.state === 'moving' && tile.state === 'moving';

@@ -36,7 +36,7 @@ export const replicaTilesOf = (vms: readonly Vm[], room: Box, panel: StagePanel)
   if (h < HEIGHT.oneLine || vms.some(({ replica }) => replica!.mode !== 'Primary')) return [];
   const [w, isTall] = [room.w - 2 * GAP, h >= HEIGHT.twoLines];
   const tiles = vms.map((vm, i) => {
-    const title = firstThatFits(titlesOf(vm), w - PADDING);
+    const title = firstThatFits(titlesOf(vm, panel.state), w - PADDING);
     const detail = firstThatFits(detailsOf(vm, panel), w - PADDING - (isTall ? 0 : textWidth(title) + 1));
     return { vm, title, detail, isTall, rect: { x: room.x + GAP, y: room.y + GAP + i * (h + GAP), w, h } };
   });

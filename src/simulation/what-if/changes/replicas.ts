@@ -22,9 +22,9 @@ import { freeName } from './edit.ts';
 export const addScenarioSite = (
   scenario: Scenario,
   from: readonly ScenarioHost[],
-  names: { site: string; directory: string },
+  names: { first?: string | undefined; site: string; directory: string },
 ): string => {
-  const { firstSite, mbits, km } = DEFAULT_SITE;
+  const [{ mbits, km }, firstSite] = [DEFAULT_SITE, names.first ?? DEFAULT_SITE.firstSite];
   const outside = (scenario.servers ??= [{ ...ELSEWHERE }]).filter(({ vm }) => vm === null);
   if (!scenario.sites?.length) {
     scenario.sites = [{ name: firstSite, fileServers: [] }];

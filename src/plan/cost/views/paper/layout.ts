@@ -1,4 +1,4 @@
-/** The arrangement of a design, without names, for the picture on the decision paper. */
+/** The arrangement of a design, for the picture on the decision paper. */
 import { isNeverStarted } from '../../../../simulation/domain/machines/vm-status.ts';
 import type { Entities } from '../../../../simulation/domain/records.ts';
 import { isLocalDisks } from '../../../../simulation/domain/storage/local-disks.ts';
@@ -27,15 +27,15 @@ type Host = Entities['hosts'];
 /** The number of boxes that fit across the paper. */
 const MAX_BOXES = 4;
 
-const boxOf = ({ vms }: Records, hosts: readonly Host[], number: number): DesignHostBox => {
+const boxOf = ({ vms }: Records, hosts: readonly Host[]): DesignHostBox => {
   const isHere = (host?: string) => hosts.some(({ id }) => id === host);
   const used = vms.filter((vm) => !isNeverStarted(vm));
   const machines = used.filter(({ lastHost }) => isHere(lastHost)).length;
   const copies = used.filter(({ replica }) => isHere(replica?.host)).length;
-  const noun = hosts.every(({ cluster }) => cluster) ? 'Node' : 'Host';
+  const noun = hosts.every(({ cluster }) => cluster) ? 'node' : 'host';
   const spare = copies > 0 ? formatQuantity(copies, 'replica') : 'In reserve';
   return {
-    title: hosts.length > 1 ? formatQuantity(hosts.length, noun.toLowerCase()) : `${noun} ${number}`,
+    title: hosts.length > 1 ? formatQuantity(hosts.length, noun) : hosts[0].name,
     caption: machines > 0 ? formatQuantity(machines, 'machine') : spare,
     squares: machines || copies,
     isSpare: machines === 0,
@@ -45,25 +45,33 @@ const boxOf = ({ vms }: Records, hosts: readonly Host[], number: number): Design
 const switchesOf = ({ nics }: Host): number =>
   new Set(nics.flatMap(({ purpose, network }) => (purpose === 'guest' && network) || [])).size;
 
-export const designLayoutOf = ({ saved }: RisksJob): DesignLayout => {
-  // The cast is needed because the API contract types the state of a saved datacenter only as an object.
-  const { records } = saved.state as unknown as { records: Records };
+// The cast is needed because the API contract types the state of a saved datacenter only as an object.
+const recordsOf = ({ saved }: RisksJob): Records => (saved.state as unknown as { records: Records }).records;
+
+const siteName = ({ sites }: Records, site: Host['site']): string | undefined =>
+  sites.find(({ id }) => id === site)?.name;
+
+/** A design without sites stands where the first host of the `open` datacenter does. */
+export const designLayoutOf = (design: RisksJob, open: RisksJob): DesignLayout => {
+  const [records, today] = [recordsOf(design), recordsOf(open)];
   const all = records.hosts;
   const sites = [...Map.groupBy(all, ({ site }) => site)];
   const directories = records.servers.filter((it) => !it.vm && it.roles.includes('directory'));
   // With several sites, a domain controller without a site is outside them all, and survives the loss of any.
   const within = directories.filter(({ site }) => site !== null || sites.length === 1);
-  const places = sites.map(([site, hosts], i): SiteLayout => {
+  const places = sites.map(([site, hosts]): SiteLayout => {
     const isHere = (it: Pick<Host, 'site'>) => (it.site ?? sites[0][0]) === site;
     const shared = records.arrays.filter((it) => isHere(it) && !isLocalDisks(it));
     const arrays = shared.filter(({ pool }) => !pool).length;
     const hasPool = arrays < shared.length;
     const groups = all.length <= MAX_BOXES ? hosts.map((host) => [host]) : [hosts];
-    const storage = [hasPool && 'Mirrored drives', arrays > 0 && formatQuantity(arrays, 'array')];
+    const named =
+      arrays === 1 ? `Array ${shared.find(({ pool }) => !pool)!.name}` : formatQuantity(arrays, 'array');
+    const storage = [hasPool && 'Mirrored drives', arrays > 0 && named];
     return {
-      title: sites.length === 1 ? 'One site' : `Site ${i + 1}`,
+      title: siteName(records, site) ?? siteName(today, today.hosts[0].site) ?? 'One site',
       network: formatQuantity(Math.max(1, Math.min(...hosts.map(switchesOf))), 'LAN switch', 'LAN switches'),
-      boxes: groups.map((group) => boxOf(records, group, all.indexOf(group[0]) + 1)),
+      boxes: groups.map((group) => boxOf(records, group)),
       storage: storage.filter(Boolean).join(', ') || null,
       hasDrives: hasPool || arrays === 0,
       directories: within.filter(isHere).length,

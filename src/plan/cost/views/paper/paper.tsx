@@ -28,7 +28,7 @@ const useLayout = ({ designs: { decision, job }, jobOf }: PaperProps) => {
   const design = decision?.recommended?.design;
   return useQuery({
     queryKey: [useClient().scope, 'layout', job?.saved.actions.length, design?.id],
-    queryFn: async () => designLayoutOf(await jobOf(job!, design!.source)),
+    queryFn: async () => designLayoutOf(await jobOf(job!, design!.source), job!),
     enabled: design !== undefined && !design.clusters,
     staleTime: 'static',
     gcTime: 0,

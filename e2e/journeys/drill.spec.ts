@@ -23,7 +23,7 @@ test('given a drill, when it is solved with a hint and a reload, then nothing is
   };
 
   await test.step('the clock waits for the ticket, and says so without covering its button', async () => {
-    await expect(panel).toContainText('99 people are waiting');
+    await expect(panel).toContainText('51 people and 48 customers are waiting');
     await page.getByRole('button', { name: 'Play', exact: true }).click();
     await expect(page.getByRole('alert')).toContainText('Choose Take the ticket.');
     await button('Take the ticket').click({ trial: true });

@@ -162,7 +162,7 @@ it('given two owned sites and no target for their loss, then one is closed, and 
     'Buy: 8 drives of 1.92 TB',
     'Buy: 4 ports',
     'Build: 2 clustered hosts on mirrored drives',
-    'Retire: 2 hosts, 2 arrays, 1 site',
+    'Retire: 2 hosts (HV-B1, HV-B2), 2 arrays (FLASH-A, FLASH-B), 1 site (Site B)',
   ]);
   expect(alsoTestedLines(result.recommended!, result)[0]).toContain(
     'Keeping 2 of our 4 hosts in one site with a second switch meets our targets too',
@@ -265,7 +265,7 @@ it('given any new design, then its picture has its sites, its hosts and each mac
   expect(table.designs.filter(({ source }) => source.kind === 'new').length).toBeGreaterThanOrEqual(12);
   for (const { source, hosts, shape } of table.designs) {
     if (source.kind !== 'new') continue;
-    const { places } = designLayoutOf({ saved: savedAtStart(source.scenario) });
+    const { places } = designLayoutOf({ saved: savedAtStart(source.scenario) }, { saved: savedAtStart(TWO) });
     const boxes = places.flatMap((place) => place.boxes);
     const machines = boxes.reduce((sum, { squares, isSpare }) => sum + (isSpare ? 0 : squares), 0);
     expect([places.length, boxes.length, machines]).toEqual([

@@ -1,4 +1,5 @@
 /** The company that a user describes in Setup: its services, its hours, its people, and what it owns. */
+import { renamedDesign } from '../../simulation/replay/files/neutral/renamed-design.ts';
 import { describe, expect, it } from 'vitest';
 import {
   hasEnteredMoney,
@@ -181,6 +182,17 @@ describe('what is assumed and what is owned', () => {
   it('given other people, then the users that we assumed follow, and entered ones stay', () => {
     const usersOf = ({ services }: Scenario) => services!.map(({ users }) => users);
     expect(usersOf(withCompany(COMPANY, { people: 360 }))).toEqual([70, 35, 150, 120, 360, 360]);
+  });
+
+  it('given neutral names, then hours, parts and marks stay, and no name does', () => {
+    const { scenario } = renamedDesign(COMPANY);
+    const neutral = checked(toFile(scenario));
+    expect(JSON.stringify(neutral)).not.toMatch(/Kommission|Kontor|Pult|Kohl/);
+    expect([neutral.money?.workingHours, neutral.hosts[0].assumed]).toEqual([
+      COMPANY.money!.workingHours,
+      COMPANY.hosts[0].assumed,
+    ]);
+    expect(neutral.services![1].parts!.map(({ length }) => length)).toEqual([2, 1, 1]);
   });
 
   it('given entered equipment, then it is owned and private, unless the user has said otherwise', () => {

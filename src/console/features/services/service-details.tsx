@@ -7,7 +7,7 @@ import { dependenciesOf } from '../../../simulation/domain/services/dependency-o
 import type { MemberId, ServiceDependency } from '../../../simulation/domain/services/service.ts';
 import { serviceSentence, type ServiceStatus } from '../../../simulation/domain/services/status.ts';
 import { outageLengthText } from '../../../simulation/domain/services/length-text.ts';
-import { HOUR } from '../../../simulation/domain/units.ts';
+import { HOUR, MINUTE } from '../../../simulation/domain/units.ts';
 import { capitalizedCause } from '../../components/service-state.tsx';
 import { formatCount, formatDuration } from '../../../lib/format/format.ts';
 import { isFrozenIn } from '../../store/selectors/blocked.ts';
@@ -32,12 +32,12 @@ type DetailsProps = Pick<ViewProps, 'tab' | 'onTab' | 'onSelect' | 'goTo'> & {
 
 const MAX_MACHINES = 12;
 
-const inLine = (items: readonly ReactNode[]): ReactNode =>
+const inLine = (items: readonly ReactNode[], separator = ', '): ReactNode =>
   items.length === 0
     ? 'None'
     : items.map((item, i) => (
         <Fragment key={i}>
-          {i > 0 && ', '}
+          {i > 0 && separator}
           {item}
         </Fragment>
       ));
@@ -55,12 +55,24 @@ function Machine({ id, down, goTo }: { id: MemberId; down: string | false } & Pi
   );
 }
 
+const isGuestCluster = (id: MemberId): boolean => id.startsWith('guestCluster:');
+
 const holdsText = ({ holdsMs }: ServiceDependency): string =>
   holdsMs === 0 ? '' : ` (after ${formatDuration(holdsMs)})`;
 
-const redundancyText = ({ machines, split }: ServiceStatus): string => {
+/** A service of several parts has redundancy only where a part has. */
+const partsRedundancyText = (parts: readonly MemberId[][], split: boolean): string => {
+  const spared = parts.filter((part) => (part.length > 1 && !split) || part.some(isGuestCluster));
+  if (spared.length === 0) return 'None: it needs every machine';
+  return spared.length === parts.length
+    ? 'Each machine that it needs can be replaced'
+    : 'Only for some machines';
+};
+
+const redundancyText = ({ machines, parts = [], split }: ServiceStatus): string => {
+  if (parts.length > 1) return partsRedundancyText(parts, split);
   if (machines.length > 1 && !split) return 'Any machine can take over';
-  const isClustered = machines.length > 0 && machines.every((id) => id.startsWith('guestCluster:'));
+  const isClustered = machines.length > 0 && machines.every(isGuestCluster);
   if (isClustered) return 'Another node of the guest cluster can take over';
   return machines.length > 1 ? 'None: each machine has its own users' : 'None';
 };
@@ -86,16 +98,34 @@ const costsOf = (service: ServiceStatus, all: readonly ServiceStatus[], currency
   ];
 };
 
-function Overview({ service, all, currency, onSelect, goTo }: DetailsProps) {
-  const { name, state, since, trouble, machines, down, needs, uses } = service;
-  const clock = useDateTimeText();
-  const link = (other: string) => <LinkButton onClick={() => onSelect(other)}>{other}</LinkButton>;
+const targetsOf = ({ downtimeMinutes, lostWorkMinutes }: ServiceStatus) =>
+  Object.entries({ 'Downtime allowed': downtimeMinutes, 'Lost work allowed': lostWorkMinutes }).flatMap(
+    ([name, minutes]) => (minutes === undefined ? [] : { name, value: formatDuration(minutes * MINUTE) }),
+  );
+
+/** Lists the machines that are down first. A few machines in several parts are written as Setup has them. */
+function RunsOn({ service, goTo }: Pick<DetailsProps, 'service' | 'goTo'>) {
+  const { machines, parts = [], down, role } = service;
   const isDown = new Set(down);
   // A role can stop while its machine runs.
-  const downWords = service.role ? 'not providing it' : 'unavailable';
+  const downWords = role ? 'not providing it' : 'unavailable';
+  const machine = (id: MemberId) => (
+    <Machine key={id} id={id} down={isDown.has(id) && downWords} goTo={goTo} />
+  );
+  if (parts.length > 1 && machines.length <= MAX_MACHINES)
+    return inLine(
+      parts.map((part) => inLine(part.map(machine), ' or ')),
+      ', and ',
+    );
   const shown = [...down, ...machines.filter((id) => !isDown.has(id))].slice(0, MAX_MACHINES);
-  const more =
-    machines.length > shown.length ? [`and ${formatCount(machines.length - shown.length)} more`] : [];
+  const more = machines.length - shown.length;
+  return inLine([...shown.map(machine), ...(more > 0 ? [`and ${formatCount(more)} more`] : [])]);
+}
+
+function Overview({ service, all, currency, onSelect, goTo }: DetailsProps) {
+  const { name, state, since, trouble, needs, uses } = service;
+  const clock = useDateTimeText();
+  const link = (other: string) => <LinkButton onClick={() => onSelect(other)}>{other}</LinkButton>;
   const dependents = all.filter((other) => dependenciesOf(other).includes(name));
   return (
     <>
@@ -123,18 +153,14 @@ function Overview({ service, all, currency, onSelect, goTo }: DetailsProps) {
             },
             { name: 'Downtime', value: serviceDowntimeText(service) },
             ...costsOf(service, all, currency),
+            ...targetsOf(service),
           ]}
         />
         <PropertyList
           properties={[
             {
               name: 'Runs on',
-              value: inLine([
-                ...shown.map((id) => (
-                  <Machine key={id} id={id} down={isDown.has(id) && downWords} goTo={goTo} />
-                )),
-                ...more,
-              ]),
+              value: <RunsOn service={service} goTo={goTo} />,
             },
             {
               name: 'Redundancy',

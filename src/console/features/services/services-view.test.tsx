@@ -1,3 +1,5 @@
+import { DEFAULT_SERVICE } from '../../../simulation/domain/services/settings.ts';
+import type { MemberId } from '../../../simulation/domain/services/service.ts';
 import { cleanup, fireEvent, screen } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
 import { MINUTE } from '../../../simulation/domain/units.ts';
@@ -33,4 +35,26 @@ it('given the details of a service on a guest cluster, when its other node takes
   fireEvent.click(link);
 
   expect(goTo).toHaveBeenCalledWith('virtual-machines', vmNamed(engine, 'VM02'));
+});
+
+it('given a service of several parts, then its details say what it needs, and promise no redundancy that it lacks', async () => {
+  const { engine, render, show } = openConsole({ nodes: 3, vmsPerNode: 1 });
+  const parts: MemberId[][] = [['vm:1', 'vm:2'], ['vm:3']];
+  engine.world.services = [
+    { ...DEFAULT_SERVICE, name: 'Picking', machines: parts.flat(), parts, downtimeMinutes: 120 },
+  ];
+  show();
+  const ignored = {
+    onSelect: () => {},
+    onTab: () => {},
+    onQuery: () => {},
+    onSetup: () => {},
+    goTo: () => {},
+  };
+  render(<ServicesView {...ignored} selected="Picking" tab={null} query="" within={null} />);
+  const valueOf = async (name: string) => (await screen.findByText(name)).nextElementSibling?.textContent;
+
+  expect(await valueOf('Runs on')).toBe('VM01 or VM02, and VM03');
+  expect(await valueOf('Redundancy')).toBe('Only for some machines');
+  expect(await valueOf('Downtime allowed')).toMatch(/^2\sh$/);
 });

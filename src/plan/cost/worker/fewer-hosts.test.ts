@@ -80,7 +80,11 @@ it('given any design that loses more work than today, then the paper names the f
 it('when a cluster shrinks to one host, then the paper says what keeping all would cost, and what gets worse', () => {
   const designs = table.designs.filter(({ source }) => source.kind !== 'new');
   const result = recommend({ ...table, designs }, { targets: PRESETS.basic.targets, alreadyOwned: true });
-  expect(orderIn(result)).toEqual(['Keep: 1 of our 4 hosts', 'Keep: our shared storage', 'Retire: 3 hosts']);
+  expect(orderIn(result)).toEqual([
+    'Keep: 1 of our 4 hosts',
+    'Keep: our shared storage',
+    'Retire: 3 hosts (HVNODE02, HVNODE03, HVNODE04)',
+  ]);
   expect(retainingText(result.recommended!, result)).toContain(
     'Our present hardware meets our targets too, but costs',
   );
@@ -92,7 +96,7 @@ it('given basic targets, then one owned host gets two drives, keeps its licenses
     'Keep: 1 of our 4 hosts',
     'Buy: 1 set of local disks',
     'Build: 1 host with local disks',
-    'Retire: 3 hosts, 1 array',
+    'Retire: 3 hosts (HVNODE02, HVNODE03, HVNODE04), 1 array (FLASH01)',
   ]);
   expect(retainingText(choice('basic').recommended!, choice('basic'))).toContain(
     'Keeping 1 of our 4 hosts meets our targets too',

@@ -116,10 +116,10 @@ export const LAYERS: Record<string, Layer> = {
     packages: ['zod'],
   },
   years: { paths: ['plan/years/worker'], imports: ['pool', 'play', 'engine', 'domain'] },
-  risks: { paths: ['plan/risks/worker'], imports: ['pool', 'what-if', 'years', ...PLAYING] },
+  risks: { paths: ['plan/risks/worker'], imports: ['pool', 'what-if', 'years', 'setup', ...PLAYING] },
   cost: {
     paths: ['plan/cost/worker', 'plan/inventory-facts/worker'],
-    imports: ['pool', 'risks', 'what-if', 'years', 'inventory', 'scenario', 'engine', 'domain'],
+    imports: ['pool', 'risks', 'what-if', 'years', 'inventory', 'setup', 'scenario', 'engine', 'domain'],
   },
   assessment: {
     paths: ['plan/assessment/worker'],

@@ -136,7 +136,7 @@ export const LAYERS: Record<string, Layer> = {
   practice: { paths: ['learn/practice'], imports: ['lesson', 'engine', 'scenario', 'domain'] },
   trainer: {
     paths: ['learn/trainer'],
-    imports: ['pool', 'drill', 'files', 'timeline', 'conditions', ...PLAYING],
+    imports: ['pool', 'drill', 'files', 'timeline', 'conditions', 'setup', ...PLAYING],
     packages: ['zod'],
   },
   shell: {

@@ -62,7 +62,6 @@ import { proTips } from './pro.ts';
 import { replicaOperations } from './replicas.ts';
 import { replicaForecast, replicaSetup } from './replica-forecast.ts';
 
-const nothing = z.strictObject({});
 const stateChoice = z.enum(['with', 'without']).default('with').meta({
   description: 'Without the state, the file is smaller, but opening it repeats the whole simulation',
 });

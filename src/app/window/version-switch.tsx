@@ -29,7 +29,7 @@ const versionIn = ({ tables: { clusters, hosts } }: DatacenterState): Datacenter
 const tipOf = ({ version, isKept }: VersionOffer): string =>
   isKept
     ? `Return to this datacenter on ${fullName(version)}, where you left it`
-    : `Open this datacenter on ${fullName(version)}, as it started. The open one is kept with its history.`;
+    : `Open this datacenter on ${fullName(version)}, with its present setup. The open one is kept with its history.`;
 
 export function VersionSwitch() {
   const open = useDatacenter(versionIn);

@@ -84,12 +84,13 @@ export const createDesignChanges = (link: Link, mine: MyDatacenters, base: URL):
     takeBack: async () => back(stepsOf((await present()).open.run), await mine.openEarlier()),
     canTakeBack: () => mine.hasEarlier(),
     undo: async () => {
+      if (await mine.isExerciseOpen()) return null;
       const { past, open } = await present();
       const steps = stepsOf(open.run);
       const last = steps.at(-1);
       if (last?.before !== undefined)
         return last.actions === ownActions(past) ? back(steps, await mine.openKept(last.before)) : null;
-      return !open.isExercise && (await mine.isJustChanged()) ? back(steps, await mine.openEarlier()) : null;
+      return (await mine.isJustChanged()) ? back(steps, await mine.openEarlier()) : null;
     },
   };
 };

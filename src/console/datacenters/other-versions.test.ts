@@ -144,23 +144,45 @@ it('given entered cost figures, when the version changes, then they go along, an
   expect(await go(tab, '2025')).toEqual({
     ok: true,
     actionsLeft: 0,
-    figures: expect.stringMatching(/^Your cost figures came along\. A quote .* list of 2008\.$/) as string,
+    figures: expect.stringMatching(/^A quote .* list of 2008\.$/) as string,
   });
   expect((await entered()).figures).toEqual(company);
   expect(await entered()).toMatchObject({ amounts: [{ perHour: 500 }], basis: { priceYear: 2025 } });
-  await tab.link.send('configureMoney', { costOfHour: 7_000 });
   await go(tab, '2008');
-  expect((await entered()).figures).toEqual({ ...company, costOfHour: 7_000, quote: 50_000, host: 9_000 });
-  await go(tab, '2025');
-  expect(await opened(tab)).toEqual(['2025', 3]);
+  expect((await entered()).figures).toEqual({ ...company, quote: 50_000, host: 9_000 });
   expect(await names(tab)).toHaveLength(2);
+});
+
+it('given a setup that was changed on 2025, when the user returns to 2022, then it has that setup, and the earlier entry stays', async () => {
+  const { tab } = await begin(sample('cloud-witness.json'));
+  await pause(tab, 'vm:1');
+  await go(tab, '2025');
+  await tab.link.send('configureMoney', { currency: '€' });
+  expect(await go(tab, '2022')).toMatchObject({ ok: true });
+  expect([await opened(tab), (await tab.saved()).scenario.money?.currency]).toEqual([['2022', 0], '€']);
+  expect(await names(tab)).toHaveLength(2);
+});
+
+it('given a deleted machine, when the failure of a later one is repeated on 2025, then it hits the machine of that name', async () => {
+  const { tab } = await begin(sample('two-node.json'));
+  const { name } = (await tab.saved()).scenario.vms[1];
+  await tab.link.send('turnOffVm', { vm: 'vm:1' });
+  await tab.advance(60_000);
+  expect(await tab.link.send('deleteVm', { vm: 'vm:1', keepLuns: false })).toMatchObject({ ok: true });
+  await tab.advance(60_000);
+  await go(tab, '2025', { kind: 'guestHang', vm: 'vm:2' });
+  const { scenario, past } = await tab.saved();
+  expect([scenario.vms[0].name, past.actions[0].args]).toEqual([
+    name,
+    { fault: { kind: 'guestHang', vm: 'vm:1' } },
+  ]);
 });
 
 it('given targets in a file, when one is changed, then they go along to another version, and into a saved copy', async () => {
   const { tab } = await begin(await edited('two-node.json', { targets: PRESETS.critical.targets }));
   await tab.link.send('setTargets', { siteMinutes: null, alreadyOwned: true });
   const wanted = { targets: { ...PRESETS.critical.targets, siteMinutes: null }, alreadyOwned: true };
-  expect(await go(tab, '2025')).toEqual({ ok: true, actionsLeft: 0, figures: 'Your targets came along.' });
+  expect(await go(tab, '2025')).toEqual({ ok: true, actionsLeft: 0 });
   expect(valueOrThrow(await tab.link.ask('targets', {}))).toMatchObject(wanted);
   expect(await tab.files.setup()).toMatchObject(wanted);
   const { file, warning } = await tab.files.withoutNames();

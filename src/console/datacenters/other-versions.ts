@@ -21,12 +21,11 @@ import { SECOND } from '../../simulation/domain/units.ts';
 import type { Link } from '../../simulation/worker/client/link.ts';
 import { designSum, type Moved } from '../../simulation/replay/files/designs.ts';
 import { askFiles } from '../../simulation/replay/files/client.ts';
-import type { DatacenterState, DatacenterStore } from '../store/datacenter-store.ts';
+import type { DatacenterStore } from '../store/datacenter-store.ts';
 import { film } from '../store/window/film.ts';
 import { valueOrThrow, type MyDatacenters } from './my-datacenters.ts';
 import { nameOnVersion } from './version-name.ts';
 import { changesSetup } from '../../simulation/domain/actions/changes-setup.ts';
-import { KINDS } from '../../simulation/domain/records.ts';
 
 /** The failure always happens at this time, so that My datacenters recognizes a repetition and stores it only once. */
 const FAILS_AT = 4 * SECOND;
@@ -42,23 +41,30 @@ const pricesLeftText = (list: number | undefined): string | undefined =>
     ? undefined
     : `A quote and prices of hardware or licenses stay behind: they belong to the price list of ${list}.`;
 
+/** Returns the ids of the objects that a fault can name, each with its kind and name. */
+const targetNamesIn = async (link: Link, fault: Fault): Promise<[id: string, name: string][]> => {
+  const kinds = faultValues(fault).flatMap(([, field]) => (isTarget(field) ? (`${field.is}s` as const) : []));
+  const lists = await Promise.all(
+    kinds.map(async (kind) => ({ kind, records: valueOrThrow(await link.ask('entities', { kind })) })),
+  );
+  return lists.flatMap(({ kind, records }) =>
+    (records as { id: string; name: string }[]).map(({ id, name }): [string, string] => [
+      id,
+      `${kind} ${name}`,
+    ]),
+  );
+};
+
 /** Finds the targets of a fault by name, because a setup numbers its objects again if one was deleted. */
-const sameFaultIn = (
-  after: DatacenterState['tables'],
-  before: DatacenterState['tables'],
+const sameFaultIn = async (
+  link: Link,
   fault: Fault,
-): Fault => {
-  const counterpart = (id: string) => {
-    const kind = KINDS.find((it) => `${id.split(':')[0]}s` === it);
-    const recordsIn = (tables: typeof after) =>
-      (kind ? [...tables[kind].values()] : []) as { id: string; name?: string }[];
-    const name = recordsIn(before).find((it) => it.id === id)?.name;
-    return recordsIn(after).find((it) => name !== undefined && it.name === name)?.id ?? id;
-  };
+  namesBefore: ReadonlyMap<string, string>,
+): Promise<Fault> => {
+  const ids = new Map((await targetNamesIn(link, fault)).map(([id, name]) => [name, id]));
+  const counterpart = (id: unknown) => ids.get(namesBefore.get(String(id)) ?? '') ?? id;
   const targets = faultValues(fault).flatMap(([key, field, value]) =>
-    isTarget(field)
-      ? [[key, Array.isArray(value) ? value.map(counterpart) : counterpart(String(value))]]
-      : [],
+    isTarget(field) ? [[key, Array.isArray(value) ? value.map(counterpart) : counterpart(value)]] : [],
   );
   return { ...fault, ...Object.fromEntries(targets) } as Fault;
 };
@@ -157,7 +163,7 @@ export const createOtherVersions = (
     },
     open: async ({ version, fault }, keep) => {
       const { scenario, movesTo, wayTo, actions } = await survey();
-      const { tables } = store.getState();
+      const namesBefore = new Map(fault && (await targetNamesIn(link, fault)));
       const { entry, fresh, reason } = wayTo(version);
       const replace = async (next: Parameters<MyDatacenters['openVersion']>[0]) => {
         const run = store.getState().datacenter?.run;
@@ -187,7 +193,7 @@ export const createOtherVersions = (
       const figures = pricesLeftText(fresh.leftInList);
       if (!fault) return { ok: true, actionsLeft: actions, figures };
       await advanceToFailure();
-      const repeated = sameFaultIn(store.getState().tables, tables, fault);
+      const repeated = await sameFaultIn(link, fault, namesBefore);
       return { ok: true, actionsLeft: Math.max(0, actions - 1), figures, refused: await play(repeated) };
     },
   };

@@ -13,6 +13,8 @@ import { timedActionsOf } from '../../simulation/engine/random-faults.ts';
 import type { JournalEntry } from '../../simulation/protocol/commands.ts';
 import { namedAction } from '../../simulation/replay/play/named-action.ts';
 import { createPlayer, type Step } from '../../simulation/replay/play/player.ts';
+import { setupOf } from '../../simulation/replay/setup/setup-of.ts';
+import { lastSetupChange, startOf, type SetUp } from './drill-start.ts';
 import { repairOf, repairsFor } from './repairs.ts';
 
 /** `actions` are those of the user. */
@@ -52,8 +54,14 @@ export const recordDraft = (
   const engine = createEngine(scenario);
   const hidden: Done[] = [];
   const solution: Done[] = [];
+  let setUp: SetUp | undefined;
+  const lastChange = lastSetupChange(actions.slice(0, takeover.actions));
   const note = (list: Done[], done: Done | null) => {
     if (done) list.push(done);
+  };
+  const noteSetup = () => {
+    const file = { ...scenario, orders: [], randomFaults: [], expect: [] };
+    setUp ??= { scenario: setupOf(engine.world, file, { asPlaced: true }), actions: hidden.length };
   };
   const steps: Step[] = [
     ...timedActionsOf(scenario).map((action) => ({
@@ -66,21 +74,31 @@ export const recordDraft = (
     })),
     ...actions.map((action, index) => ({
       at: action.at,
-      take: () =>
+      take: () => {
+        if (lastChange >= 0 && index === lastChange + 1) noteSetup();
         note(
           index < takeover.actions || !isOpenToLearner(action.name) ? hidden : solution,
           observed(engine, namedAction(engine.world, action), () => engine.order(action.name, action.args)),
-        ),
+        );
+      },
     })),
   ].toSorted((a, b) => a.at - b.at);
   createPlayer(engine, steps).runUntil(at);
 
+  if (lastChange >= 0) noteSetup();
+
   const { world } = engine;
+  const start = startOf({ scenario, setUp, hidden, solution, world });
   const healed = solution.filter(({ order }) => isHeal(order.do)).flatMap((done) => done.healed);
   return {
-    scenario: { ...scenario, orders: hidden.map(({ order }) => order), randomFaults: [], expect: [] },
+    scenario: {
+      ...start.scenario,
+      orders: start.hidden.map(({ order }) => order),
+      randomFaults: [],
+      expect: [],
+    },
     takeoverMs: takeover.at,
-    hidden: hidden.map(({ order, text }) => ({ at: order.at, text })),
+    hidden: start.hidden.map(({ order, text }) => ({ at: order.at, text })),
     moves: solution.map(({ order, text, healed: faults }) =>
       isHeal(order.do)
         ? { at: order.at, text, repairs: faults.flatMap((fault) => repairOf(world, fault)?.id ?? []) }

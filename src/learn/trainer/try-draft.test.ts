@@ -53,6 +53,20 @@ it('given a service that the trainer changes after the takeover, then the change
   expect(recording.scenario.orders.at(-1)).toMatchObject({ at: takeover.at, do: 'changeService' });
 });
 
+it('given a setup that the trainer changed before the fault, then the drill has it in its file, and hides only the fault', () => {
+  const { scenario } = fixedDrill('empty-a-host');
+  const actions: RecordedHistory['actions'] = [
+    { at: 0, name: 'configureMoney', args: { currency: '€' } },
+    { at: 0, name: 'configureVm', args: { vm: 'vm:1', name: 'ERP' } },
+    { at: MINUTE, name: 'injectFault', args: { fault: { kind: 'guestHang', vm: 'vm:1' } } },
+  ];
+  const file = { ...scenario, orders: [] };
+  const recording = recordDraft({ scenario: file, actions, at: 2 * MINUTE }, { at: 2 * MINUTE, actions: 3 });
+
+  expect([recording.scenario.money?.currency, recording.scenario.vms[0].name]).toEqual(['€', 'ERP']);
+  expect(recording.scenario.orders).toMatchObject([{ do: 'injectFault', vm: 'ERP' }]);
+});
+
 it('given actions that were started in dialogs with a forecast, then the drill leaves the forecasts out and is valid', () => {
   const { scenario } = fixedDrill('empty-a-host');
   const { hosts, vms } = createEngine(scenario).world;

@@ -42,7 +42,7 @@ import type { OfflineAction } from './records/virtual-machines.ts';
 import type { OwnMoney } from './business-figures/money.ts';
 import type { MpioPolicy } from './storage/mpio.ts';
 import type { PowerPlan } from './hosts/power.ts';
-import type { ResourcePolicies } from './clusters/policies.ts';
+import type { ResourcePolicies, ScenarioResource } from './clusters/policies.ts';
 import type { ClusterRoles, Role } from './roles/settings.ts';
 import type { ScenarioService } from './services/settings.ts';
 import type { Assumable } from './setup/assumed.ts';
@@ -54,7 +54,6 @@ import type { PoolHardware, VolumeLayout } from './pools/pool.ts';
 import type { VmVersion } from './machines/vm-versions.ts';
 import type { ScenarioReplica, ScenarioReplicaServer } from './replica/replica.ts';
 import type { StoredTargets } from './targets/stored-targets.ts';
-import type { CoreGroup, CoreResource, ScenarioGroup, ScenarioResource } from './clusters/own-settings.ts';
 import type { BlankStage, HostPart } from './hosts/bare.ts';
 import type { HostReserves, PlacementSettings } from './load/placement.ts';
 import type { ProAutomation } from './load/pro.ts';
@@ -90,6 +89,8 @@ export type ScenarioHost = Assumable & {
   updateLevel?: number | undefined;
   /** Left out: as many capacity drives as the other servers of its pool. */
   poolDrives?: number | undefined;
+  /** An ESX host is in no host group, not even that of its VirtualCenter server. */
+  inAllHosts?: boolean | undefined;
   /** Left out: the version of its cluster, or else 2008. */
   os?: ClusterOs;
   /** Left out: it runs Hyper-V. */
@@ -129,7 +130,8 @@ export type ScenarioLun = {
   /** The preferred controller. Left out: A and B alternately. */
   controller?: ControllerKey | null;
   inPool?: VolumeLayout | undefined;
-  /** The cluster, host or VirtualCenter server that has it, if no virtual machine decides that. */
+  /** The cluster, host or VirtualCenter server that has it, if no virtual machine decides that. For a LUN in use, it accepts
+   * that some nodes cannot reach it. */
   presentedTo?: string | undefined;
   /** Left out on a bare array: blank while it is unused. */
   prepared?:
@@ -137,7 +139,6 @@ export type ScenarioLun = {
     | undefined;
   /** Left out: the settings of its first virtual machine. */
   diskResource?: ScenarioResource | undefined;
-  volumeGroup?: ScenarioGroup | undefined;
 };
 
 export type ScenarioArray = Omit<
@@ -162,7 +163,9 @@ export type ScenarioArray = Omit<
   Assumable & {
     site?: string;
     replication?: ScenarioReplication | undefined;
-    pool?: (PoolHardware & { cluster: string; spare: number }) | undefined;
+    pool?:
+      | (PoolHardware & { cluster: string; spare: number; formerServers?: number | undefined })
+      | undefined;
     /** Left out: it follows from the disks and the LUNs. */
     capacityMB?: number;
     /** Left out: true. */
@@ -293,8 +296,6 @@ export type ScenarioCluster = Assumable &
     approvedLevel?: number | undefined;
     /** Left out: its pool has the version of the cluster. */
     poolOs?: ClusterOs | undefined;
-    coreGroups?: OptionalSettings<Record<CoreGroup, ScenarioGroup>> | undefined;
-    coreResources?: OptionalSettings<Record<CoreResource, ScenarioResource>> | undefined;
     /** In node-number order; the first owns the Cluster Group at the start. */
     nodes: string[];
   };

@@ -34,7 +34,7 @@ import { invalidateTable } from './kernel/small-tables.ts';
 import { addPools } from './build/pools.ts';
 import { storedTargets } from '../domain/targets/stored-targets.ts';
 import { blankLuns, stripHosts } from './build/bare.ts';
-import { applyOwnSettings } from './build/own-settings.ts';
+import { configureResources } from './build/own-resources.ts';
 import { presentLuns } from './build/presented.ts';
 import { awaitTips } from './build/pro.ts';
 import { addStores } from './build/stores.ts';
@@ -101,15 +101,16 @@ export function* buildInSlices(scenario: Scenario, seed: string): Sliced<World> 
       : null,
   );
   yield* mapInSlices(scenario.vms, (vm) => addVm(world, vm, names, leaders.get(vm.name)!), VMS_PER_SLICE);
-  addEsx(world);
+  addEsx(world, scenario);
   for (const vm of scenario.vms) addDevices(world, world.vms[requireByName(names.vm, vm.name)], vm);
   for (const guests of scenario.guestClusters ?? []) addGuestCluster(world, guests, names);
   addServers(world, scenario, names);
   addStores(world, scenario, names);
   addReplications(world, scenario);
-  optionalParts.replicas?.(world, scenario, names);
   presentLuns(world, scenario, names);
-  applyOwnSettings(world, scenario, names);
+  optionalParts.replicas?.(world, scenario, names);
+
+  configureResources(world, scenario, names);
   stripHosts(world, scenario, names);
   blankLuns(world);
   addLibrary(world, scenario);

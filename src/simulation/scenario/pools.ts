@@ -56,11 +56,11 @@ export const asArray = (file: PoolContext, written: WrittenPool): DatacenterFile
     pool: { ...pool, repairMBs, spare: Math.min(Math.floor(nodes.length / 2), ...survived) },
     luns: volumes.map(({ resiliency = fallbackResiliency, ...volume }) => ({
       ...volume,
-      letter: null,
+      letter: volume.letter ?? null,
       mountedUnder: null,
       kind: 'csv',
       controller: null,
-      inPool: volumeLayoutOf(resiliency, nodes.length, pool),
+      inPool: volumeLayoutOf(resiliency, Math.max(nodes.length, pool.formerServers ?? 0), pool),
     })),
   };
 };
@@ -90,9 +90,7 @@ export const writtenPath = ({ arrays }: DatacenterFile, path: FieldPath): FieldP
   ];
 };
 
-type WriteLun = (lun: Pick<ScenarioLun, 'name' | 'diskResource' | 'volumeGroup'>) => object;
-
-const asWritten = ({ name, assumed, pool, luns }: ScenarioArray, write: WriteLun) => {
+const asWritten = ({ name, assumed, pool, luns }: ScenarioArray) => {
   const { repairMBs, spare: _, ...settings } = pool!;
   return {
     name,
@@ -100,15 +98,19 @@ const asWritten = ({ name, assumed, pool, luns }: ScenarioArray, write: WriteLun
     ...settings,
     ...(repairMBs !== REPAIR_MBS[settings.media] && { repairMBs }),
     volumes: luns.map((lun) => ({
-      ...write({ name: lun.name, diskResource: lun.diskResource, volumeGroup: lun.volumeGroup }),
+      name: lun.name,
       sizeMB: lun.sizeMB,
+      ...(lun.letter && { letter: lun.letter }),
       resiliency: lun.inPool!.resiliency,
     })),
   };
 };
 
-export const storageIn = ({ arrays }: Pick<Scenario, 'arrays'>, write: WriteLun = (lun) => lun) => {
-  const pools = arrays.filter(({ pool }) => pool).map((it) => asWritten(it, write));
+export const storageIn = (
+  { arrays }: Pick<Scenario, 'arrays'>,
+  write: (lun: ScenarioLun) => object = (lun) => lun,
+) => {
+  const pools = arrays.filter(({ pool }) => pool).map(asWritten);
   const plain = arrays.flatMap((it) => (it.pool ? [] : { ...it, luns: it.luns.map(write) }));
   return { arrays: plain, ...(pools.length > 0 && { pools }) };
 };

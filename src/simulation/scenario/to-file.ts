@@ -1,13 +1,12 @@
 /** Turns a scenario back into a datacenter file, for Save and for the form that changes a datacenter. */
 import { argumentsWith } from '../domain/actions.ts';
-import type { ResourcePolicies } from '../domain/clusters/policies.ts';
+import type { ResourcePolicies, ScenarioResource } from '../domain/clusters/policies.ts';
 import type { Scenario, ScenarioExpectation, ScenarioLun, TimedAction } from '../domain/scenario.ts';
 import type { SimMs } from '../domain/units.ts';
 import { formatFileDuration } from './schema/duration.ts';
 import { defaultMonitoring, defaultThresholdsOf } from './schema/version-defaults.ts';
 import { storageIn } from './pools.ts';
 import { storedTargets } from '../domain/targets/stored-targets.ts';
-import type { ScenarioResource } from '../domain/clusters/own-settings.ts';
 
 type Plain = Record<string, unknown>;
 
@@ -32,18 +31,10 @@ const policiesIn = ({ retryPeriodMs, ...policies }: Partial<ResourcePolicies>): 
 
 const resourceIn = (own: ScenarioResource): Plain => ({ ...own, policies: policiesIn(own.policies) });
 
-const lunIn = ({
-  diskResource,
-  volumeGroup,
-  ...lun
-}: Pick<ScenarioLun, 'name' | 'diskResource' | 'volumeGroup'>): Plain => ({
+const lunIn = ({ diskResource, ...lun }: ScenarioLun): Plain => ({
   ...lun,
   ...(diskResource && { diskResource: resourceIn(diskResource) }),
-  ...(volumeGroup && { volumeGroup: withTimes(volumeGroup) }),
 });
-
-const eachIn = <T>(parts: Record<string, T | undefined>, write: (part: T) => Plain): Plain =>
-  Object.fromEntries(Object.entries(parts).flatMap(([key, part]) => (part ? [[key, write(part)]] : [])));
 
 const timed = <T extends { at: SimMs }>({ at, ...rest }: T) => ({ at: formatFileDuration(at), ...rest });
 
@@ -77,8 +68,6 @@ const clusterIn = (input: Scenario['clusters'][number], { vms }: Scenario): Plai
     heartbeat: beatIn(heartbeat, defaults.sameSubnet),
     crossSubnet: beatIn(crossSubnet, defaults.crossSubnet),
     ...(crossSite && { crossSite: withTimes(crossSite) }),
-    ...(cluster.coreGroups && { coreGroups: eachIn(cluster.coreGroups, withTimes) }),
-    ...(cluster.coreResources && { coreResources: eachIn(cluster.coreResources, resourceIn) }),
   };
 };
 
@@ -98,6 +87,10 @@ const aroundMachinesIn = (scenario: Scenario): Plain => ({
   ...(scenario.backupStores && { backupStores: scenario.backupStores }),
 });
 
+/** The fabric of these hosts follows from their pool. */
+const isOfPool = (host: string, { arrays, clusters }: Scenario): boolean =>
+  arrays.some(({ pool }) => pool && clusters.find(({ name }) => name === pool.cluster)?.nodes.includes(host));
+
 /** Returns a file from which `parseScenario` reads the same scenario. */
 export const toFile = (scenario: Scenario): Plain => ({
   format: 'failover-lab/1',
@@ -110,7 +103,7 @@ export const toFile = (scenario: Scenario): Plain => ({
   ...(scenario.sites && { sites: scenario.sites }),
   ...(scenario.siteLinks && { siteLinks: scenario.siteLinks }),
   hosts: scenario.hosts.map((host) =>
-    withTimes(host.fabric === 'pool' ? { ...host, fabric: undefined } : host),
+    withTimes(isOfPool(host.name, scenario) ? { ...host, fabric: undefined } : host),
   ),
   ...(scenario.hostGroups && { hostGroups: scenario.hostGroups }),
   ...storageIn(scenario, lunIn),

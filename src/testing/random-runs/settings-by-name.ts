@@ -3,12 +3,14 @@
  * readers of `setupOf`, so it notices a setting that they miss.
  */
 import { same } from '../../lib/same.ts';
-import { adaptersOf } from '../../simulation/domain/machines/mac-addresses.ts';
+import { adaptersOf, poolMac } from '../../simulation/domain/machines/mac-addresses.ts';
 import { KINDS } from '../../simulation/domain/records.ts';
 import type { Group, Resource } from '../../simulation/domain/records/groups.ts';
 import { presentServices } from '../../simulation/engine/business/services/defined.ts';
 import type { World } from '../../simulation/engine/kernel/world.ts';
 import { WORLD_FIELDS } from '../../simulation/replay/setup/fields/world.ts';
+import { canGrow } from '../../simulation/domain/machines/virtual-disks.ts';
+import { configurationOf } from '../../simulation/engine/checks/vm-version.ts';
 
 type Table = { [field: string]: string | Table };
 
@@ -34,6 +36,38 @@ const namesIn = (world: World): Map<string, string> => {
   for (const resource of Object.values(world.resources)) names.set(resource.id, resourceName(resource));
   return names;
 };
+
+/** Gives settings with the same effect the same form. */
+const inEffect = (world: World) => ({
+  ...world,
+  hosts: Object.values(world.hosts).map((it) => (it.cluster ? { ...it, replicaServer: undefined } : it)),
+  // An evicted server stays in its pool as a missing one.
+  arrays: Object.values(world.arrays).map(({ pool, ...array }) => ({
+    ...array,
+    pool: pool && {
+      ...pool,
+      servers: pool.servers.filter(({ host }) => world.hosts[host]?.cluster === pool.cluster),
+    },
+  })),
+  services: world.services && presentServices(world),
+  vms: Object.values(world.vms).map((vm) => ({
+    ...vm,
+    // The addresses of the pools follow from the host of a machine, or from its place in the file.
+    adapters: adaptersOf(vm).map((it) =>
+      it.macType === 'dynamic' || it.mac.slice(0, -1) === poolMac(vm.id, 0).slice(0, -1)
+        ? { ...it, mac: undefined }
+        : it,
+    ),
+    configurationVersion: configurationOf(world, vm.id),
+    disks: vm.disks.map((disk) => (canGrow(disk.type) ? disk : { ...disk, growMBh: 0 })),
+    ...(vm.group && { startsWithHost: false, startsIfRunning: false }),
+  })),
+  // Available Storage exists from its first use on, and has no settings.
+  groups: Object.values(world.groups).filter(({ kind }) => kind !== 'storage'),
+  resources: Object.values(world.resources).map((it) =>
+    it.isSeparatedByCluster ? { ...it, policies: { ...it.policies, separateMonitor: undefined } } : it,
+  ),
+});
 
 /** Returns each setting as text, by its path, such as `hosts/NODE1/ramMB`. */
 export const settingsByName = (world: World): Map<string, string> => {
@@ -64,7 +98,6 @@ export const settingsByName = (world: World): Map<string, string> => {
       );
     else for (const key in role) visit(`${path}/${key}`, Reflect.get(value, key), role[key], key);
   };
-  const vms = Object.values(world.vms).map((vm) => ({ ...vm, adapters: adaptersOf(vm) }));
-  visit('', { ...world, vms, services: world.services && presentServices(world) }, WORLD_FIELDS, '');
+  visit('', inEffect(world), WORLD_FIELDS, '');
   return settings;
 };

@@ -4,6 +4,10 @@ import { randomRun } from '../../simulation/engine/testing/random-run.ts';
 import type { Size } from '../../simulation/engine/testing/random-scenario.ts';
 import { addTally, newTally, type Tally } from '../../simulation/engine/testing/tally.ts';
 import { shrinkRun, type CounterExample } from './shrink.ts';
+import type { Engine } from '../../simulation/engine/engine.ts';
+import type { World } from '../../simulation/engine/kernel/world.ts';
+import { randomScenario } from '../../simulation/engine/testing/random-scenario.ts';
+import { setupProblems } from './setup-properties.ts';
 
 type Runs = { seeds: readonly string[]; size: Size; untilMs: SimMs; heal: boolean };
 /** Short histories in which the sweep checks the console's claims. Without `checks`, all checks run. */
@@ -36,12 +40,19 @@ export const newResult = (): ShareResult => ({
 export const runShare = ({ seeds, size, untilMs, heal }: Runs): ShareResult => {
   const total = newResult();
   for (const seed of seeds) {
-    const { instants, now, tally, wrong, journal } = randomRun(seed, { size, untilMs, heal });
+    let world: World | undefined;
+    const hear = (engine: Engine) => void (world = engine.world);
+    const { instants, now, tally, wrong, journal } = randomRun(seed, { size, untilMs, heal, hear });
     total.runs += 1;
     total.instants += instants;
     total.simulatedMs += now;
     addTally(total.tally, tally);
-    if (wrong.length === 0) continue;
+    if (wrong.length === 0) {
+      const ofSetup = setupProblems(randomScenario(seed, size), seed, world);
+      if (ofSetup.length > 0)
+        total.failures.push({ seed, wrong: ofSetup, orders: journal.length, shrunk: null });
+      continue;
+    }
     const shrunk = total.failures.length < SHRUNK ? shrinkRun(seed, wrong[0], { size, untilMs }) : null;
     total.failures.push({ seed, wrong, orders: journal.length, shrunk });
   }

@@ -23,6 +23,9 @@ export type ResourcePolicies = {
   separateMonitor: boolean;
 };
 
+/** The settings of one resource in a datacenter file. Without `possibleOwners`, every node can own it. */
+export type ScenarioResource = { possibleOwners: string[]; policies: Partial<ResourcePolicies> };
+
 /**
  * Defaults of Windows Server 2008. KB 947712 and KB 228923 give one restart for 2008; the API reference still has the 3
  * of Windows Server 2003.

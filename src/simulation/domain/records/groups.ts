@@ -50,6 +50,8 @@ export type Resource = {
   lun: LunId | null;
   /** The policies that differ from the defaults of 2008. */
   policies: Partial<ResourcePolicies> | null;
+  /** The cluster has set `separateMonitor` after a deadlock, so it is no part of the setup. */
+  isSeparatedByCluster?: true | undefined;
   restartTimes: readonly SimMs[];
   /** When the cluster retries a resource that its policies left Failed. */
   retryAt: SimMs | null;

@@ -346,12 +346,15 @@ export type ScenarioReplica = ReplicaSettings & {
   to: string;
   lun?: string | undefined;
   excludedDisks: string[];
+  /** The other end has stopped accepting replicas. */
+  isRefused?: boolean | undefined;
   state: (typeof STARTING_STATES)[number];
   lastCopyAgeMinutes: number;
 };
 
-/** Whether a datacenter file needs the rules of Hyper-V Replica. A replica in it needs a server. */
-export const usesReplica = ({ hosts, clusters, orders }: Scenario): boolean =>
+/** Whether a datacenter file needs the rules of Hyper-V Replica.  */
+export const usesReplica = ({ hosts, clusters, vms, orders }: Scenario): boolean =>
+  vms.some((vm) => vm.replica) ||
   [...hosts, ...clusters].some((it) => it.replicaServer ?? ('replicaBroker' in it && it.replicaBroker)) ||
   orders.some((action) => action.do === 'enableReplication');
 

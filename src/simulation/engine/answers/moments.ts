@@ -9,6 +9,7 @@ import { eventOf } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
 import { changesAbsence } from './absences.ts';
 import { isComeback } from './comebacks.ts';
+import { COMPANY_COMMANDS } from '../../domain/business-figures/figure-commands.ts';
 
 type Named = { label: string; subject: string; end?: string };
 type Row = { isFault: boolean; name: (event: SimEvent, world: World) => Named };
@@ -58,8 +59,10 @@ export const isNotable = (event: SimEvent): boolean =>
   event.kind in EVENTS || changesAbsence(event) || isComeback(event);
 
 /** A fault whose end has a cause was not repaired: for example, a hung guest lost power with its host. */
-export const isOnTimeline = ({ kind, cause }: SimEvent): boolean =>
-  kind in EVENTS && (kind !== 'faultHealed' || cause === 0);
+export const isOnTimeline = ({ kind, cause, data }: SimEvent): boolean =>
+  kind in EVENTS &&
+  !(kind === 'ordered' && COMPANY_COMMANDS.has(data?.command)) &&
+  (kind !== 'faultHealed' || cause === 0);
 
 /** Returns one moment for events that have the same label. */
 export const momentOf = (events: readonly SimEvent[], world: World): ChartMoment => {

@@ -16,6 +16,7 @@ import { attach } from './hardware.ts';
 import { requireByName, newNumber, type IdsByName } from './names.ts';
 import { addVotes } from './votes.ts';
 import { clusterDiskName } from '../../domain/clusters/resource-names.ts';
+import { isApart } from '../../domain/sites/reach.ts';
 
 /** A cluster as a file describes it, with ids instead of names. */
 type ClusterDesign = Omit<ScenarioCluster, 'nodes' | 'witness'> & {
@@ -85,7 +86,10 @@ export const buildCluster = (world: World, design: ClusterDesign): ClusterId => 
     component,
   });
   world.components[component] = newComponent({ id: component, cluster: id, members });
-  addCoreGroup(world, design, id, members[0]);
+  const witnessArray = design.witness && world.arrays[world.luns[design.witness].array];
+  const mayOwn = (node: NodeId) =>
+    !witnessArray || !isApart(world.hosts[world.nodes[node].host], witnessArray);
+  addCoreGroup(world, design, id, members.find(mayOwn) ?? members[0]);
   addVotes(world, id, design);
   return id;
 };

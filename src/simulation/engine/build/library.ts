@@ -7,6 +7,7 @@ import { newestVersion } from '../hardware/version.ts';
 import type { World } from '../kernel/world.ts';
 import { newLibraryItem } from '../records/library.ts';
 import type { Scenario } from '../../domain/scenario.ts';
+import { copy } from '../kernel/copy.ts';
 
 /** A disk with a fresh installation of a guest, unless the size of its file is given. */
 export const installedDisk = (
@@ -20,7 +21,7 @@ export const installedDisk = (
 
 const itemOf = (item: ScenarioLibraryItem, i: number): LibraryItem => {
   const { kind, guest, app = 'none', ramMB, vcpus = 1, highlyAvailable = true } = item;
-  const { disks, options } = structuredClone({ disks: item.disks, options: item.options });
+  const { disks, options } = copy({ disks: item.disks, options: item.options });
   return newLibraryItem({
     ...item,
     id: `libraryItem:${i + 1}`,

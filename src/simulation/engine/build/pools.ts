@@ -18,7 +18,8 @@ export const addPools = (world: World, { arrays, hosts }: Scenario, names: IdsBy
         hosts.find(({ name }) => name === world.nodes[it].name)!.poolDrives ?? pool.drives,
       ),
     );
-    array.pool = newPool({ ...pool, cluster, servers });
+    const { formerServers: _, ...settings } = pool;
+    array.pool = newPool({ ...settings, cluster, servers });
     if (isOverThreshold(array.pool, volumesIn(world, array.id))) array.pool.isOverThreshold = true;
     for (const lun of array.luns) {
       world.luns[lun].cluster = cluster;

@@ -1,18 +1,18 @@
-/** Gives LUNs without virtual machines to the cluster, host or VirtualCenter server that the file names. */
+/** Gives LUNs without virtual machines to the cluster or host that the file names. */
 import { clusterDiskName } from '../../domain/clusters/resource-names.ts';
 import type { ClusterId } from '../../domain/ids.ts';
 import type { Group } from '../../domain/records/groups.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { isApart } from '../../domain/sites/reach.ts';
 import type { World } from '../kernel/world.ts';
-import { mountDatastore } from '../manage/vmware/build.ts';
+
 import { addGroup, addResource } from './groups.ts';
 import { attach } from './hardware.ts';
 import { requireByName, type IdsByName } from './names.ts';
 import { share } from './virtual-machines.ts';
 
 /** Returns the group Available Storage, which a cluster gets with its first use. */
-export const availableStorageIn = (world: World, id: ClusterId): Group => {
+const availableStorageIn = (world: World, id: ClusterId): Group => {
   const { groups, coreGroup } = world.clusters[id];
   return (
     groups.map((group) => world.groups[group]).find(({ kind }) => kind === 'storage') ??
@@ -23,11 +23,16 @@ export const availableStorageIn = (world: World, id: ClusterId): Group => {
 export const presentLuns = (world: World, { arrays }: Scenario, names: IdsByName): void => {
   for (const { name, presentedTo } of arrays.flatMap(({ luns }) => luns)) {
     const lun = world.luns[requireByName(names.lun, name)];
-    if (presentedTo === undefined || lun.vms.length > 0 || (lun.cluster ?? lun.reservedBy) !== null) continue;
+    if (
+      presentedTo === undefined ||
+      lun.kind === 'vmfs' ||
+      lun.vms.length > 0 ||
+      (lun.cluster ?? lun.reservedBy) !== null
+    )
+      continue;
     if (Object.values(world.guestClusters).some((guests) => guests.lun === lun.id)) continue;
     const cluster = names.cluster.get(presentedTo);
-    if (lun.kind === 'vmfs') mountDatastore(world, lun.id, presentedTo);
-    else if (cluster === undefined) attach(world, lun.id, requireByName(names.host, presentedTo));
+    if (cluster === undefined) attach(world, lun.id, requireByName(names.host, presentedTo));
     else {
       lun.cluster = cluster;
       if (lun.kind !== 'plain') {

@@ -95,10 +95,10 @@ const groupFor = (
 const diskFor = (world: World, group: Group, lun: LunId, own: () => Partial<Resource>): ResourceId => {
   const known = group.resources.find((id) => world.resources[id].lun === lun);
   if (known !== undefined) return known;
-  const { mountedUnder } = world.luns[lun];
+  const { mountedUnder, mountedOn } = world.luns[lun];
   const dependsOn: ResourceId[] = [];
   if (mountedUnder !== null) dependsOn.push(diskFor(world, group, mountedUnder, own));
-  return addResource(world, group, 'Physical Disk', clusterDiskName(world.luns[lun]), true, {
+  return addResource(world, group, 'Physical Disk', clusterDiskName(world.luns[lun]), mountedOn !== null, {
     lun,
     ...own(),
     dependsOn,
@@ -108,7 +108,8 @@ const diskFor = (world: World, group: Group, lun: LunId, own: () => Partial<Reso
 /** Assigns a LUN to a cluster, if any, and attaches it to the host unless it is already reserved. */
 const belongTo = (world: World, lun: LunId, host: HostId, cluster: ClusterId | null): void => {
   world.luns[lun].cluster = cluster;
-  if (world.luns[lun].reservedBy === null) attach(world, lun, host);
+  if (world.luns[lun].reservedBy === null && !isApart(world.hosts[host], world.arrays[world.luns[lun].array]))
+    attach(world, lun, host);
 };
 
 /** Mounts a shared volume on the active nodes at its site, unless it is already shared. */
@@ -128,12 +129,16 @@ export const share = (world: World, id: LunId): void => {
 
 /** Gives a Cluster Shared Volume its owner, the coordinator: initially the first node, or each node in turn (R-1366). */
 const coordinate = (world: World, { id, name, cluster, access }: World['luns'][string]): void => {
-  const { os, volumes } = world.clusters[cluster!];
+  const { os, volumes, coreGroup } = world.clusters[cluster!];
   const turn = volumes.filter((it) => world.luns[it].kind === 'csv').length - 1;
-  const { host } = (can(os, 'balancedVolumes') && access[turn % access.length]) || access[0];
+  // If no node is in the site of the volume, it stays Offline on the owner of the Cluster Group.
+  const near = (can(os, 'balancedVolumes') && access[turn % access.length]) || access.at(0);
+  const host = near?.host ?? world.nodes[world.groups[coreGroup].owner!].host;
   const group = addGroup(world, cluster!, 'csv', volumeName(name), world.hosts[host].node);
-  addResource(world, group, 'Physical Disk', clusterDiskName(world.luns[id]), true, { lun: id });
-  attach(world, id, host);
+  addResource(world, group, 'Physical Disk', clusterDiskName(world.luns[id]), near !== undefined, {
+    lun: id,
+  });
+  if (near) attach(world, id, host);
 };
 
 /**
@@ -157,7 +162,7 @@ const cluster = (world: World, scenario: ScenarioVm, id: VmId, group: Group, nam
     group,
     'Virtual Machine Configuration',
     `Configuration ${vm.name}`,
-    true,
+    !isApart(world.hosts[vm.lastHost], world.arrays[world.luns[vm.luns[0]].array]),
     { vm: id, dependsOn: plain[0] === vm.luns[0] ? [disks[0]] : [], ...own() },
   );
   const running = vm.phase.kind === 'running';

@@ -60,4 +60,5 @@ export const newResource = (input: RecordInput<Resource, 'id' | 'group' | 'type'
   restartTimes: input.restartTimes ?? NONE,
   name: input.name,
   policies: input.policies ?? null,
+  ...(input.isSeparatedByCluster && { isSeparatedByCluster: true }),
 });

@@ -2,7 +2,7 @@
 import { changesSetup } from '../../domain/actions/changes-setup.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { SimMs } from '../../domain/units.ts';
-import { parseScenario } from '../../scenario/parse.ts';
+import { parseScenario, type ParsedScenario } from '../../scenario/parse.ts';
 import { toFile } from '../../scenario/to-file.ts';
 
 const SCRIPT = /^(orders|expect|randomFaults)\[(\d+)\]/;
@@ -32,12 +32,16 @@ export const withoutDoneChanges = (file: Scenario, now: SimMs): Scenario =>
     (list, i) => list === 'orders' && file.orders[i].at <= now && changesSetup(file.orders[i].do),
   );
 
-/** Throws if the file's checks refuse a setting, because that is a bug. */
-export const checked = (setup: Scenario): Scenario => {
+export const checked = (setup: Scenario): ParsedScenario => {
   const read = parseScenario(toFile(setup));
-  if (read.ok) return read.scenario;
+  if (read.ok) return read;
   const refused = new Set(read.problems.flatMap(({ field }) => SCRIPT.exec(field)?.[0] ?? []));
-  if (refused.size > 0) return checked(without(setup, (list, i) => refused.has(`${list}[${i}]`)));
+  return refused.size > 0 ? checked(without(setup, (list, i) => refused.has(`${list}[${i}]`))) : read;
+};
+
+/** Throws if the checks have refused a setting, because that is a bug. */
+export const scenarioOf = (read: ParsedScenario): Scenario => {
+  if (read.ok) return read.scenario;
   const [{ field, reason }] = read.problems;
   throw new Error(`The setup cannot be written as a datacenter file because of ${field}: ${reason}`);
 };

@@ -25,21 +25,33 @@ const merged = (written: unknown, before: unknown, now: unknown): unknown => {
   return result;
 };
 
-const mergedRow = (written: Plain, before: Plain, now: Plain): Plain => {
-  const row = merged(written, before, now) as Plain;
+/** Writes every setting, also those that have not changed. */
+const spelledOut = (written: unknown, now: unknown): unknown => {
+  if (!isPlain(written) || !isPlain(now)) return cleaned(now);
+  const settings = Object.keys(now).map((key) => [key, spelledOut(written[key], now[key])]);
+  return cleaned({ ...written, ...Object.fromEntries(settings) } as Plain);
+};
+
+const mergedRow = (written: Plain, before: Plain, now: Plain, isSpelledOut: boolean): Plain => {
+  const row = (isSpelledOut ? spelledOut(written, now) : merged(written, before, now)) as Plain;
   if (row === written || !Array.isArray(row.assumed)) return row;
   // A value that an action has set is no assumption.
   return { ...row, assumed: row.assumed.filter((field: string) => same(before[field], now[field])) };
 };
 
 /** Returns `written` itself if nothing differs. */
-const mergedRows = (written: readonly Plain[] | undefined, before: Rows, now: Rows) => {
-  if (same([...before], [...now])) return written;
+const mergedRows = (
+  written: readonly Plain[] | undefined,
+  before: Rows,
+  now: Rows,
+  isSpelledOut: boolean,
+) => {
+  if (!isSpelledOut && same([...before], [...now])) return written;
   const byName = new Map(written?.map((row) => [row.name, row]));
   return Array.from(now, ([key, row]) => {
     const was = before.get(key);
     const own = was && byName.get(was.name);
-    return own ? mergedRow(own, was, row) : cleaned(row);
+    return own ? mergedRow(own, was, row, isSpelledOut) : cleaned(row);
   });
 };
 
@@ -56,7 +68,7 @@ const withoutBare = (hosts: readonly ScenarioHost[], file: Scenario, now: Rows):
 
 const nested = ({ luns, ...file }: Scenario & { luns: FlatLun[] }): Scenario => {
   const byArray = Map.groupBy(luns, ({ array }) => array);
-  const lunsOf = (name: string) => (byArray.get(name) ?? []).map(({ array: _, ...lun }) => lun);
+  const lunsOf = (name: string) => (byArray.get(name) ?? []).map(({ array: _array, ...lun }) => lun);
   return { ...file, arrays: file.arrays.map((array) => ({ ...array, luns: lunsOf(array.name) })) };
 };
 
@@ -64,12 +76,22 @@ const nested = ({ luns, ...file }: Scenario & { luns: FlatLun[] }): Scenario => 
  * Returns `file` itself if nothing differs. Otherwise new objects lack their defaults, and new virtual machines their
  * host, until they are placed and the result is parsed.
  */
-export const withDifferences = (file: Scenario, before: Reading, now: Reading): Scenario => {
+export const withDifferences = (
+  file: Scenario,
+  before: Reading,
+  now: Reading,
+  spellsOutMachines = false,
+): Scenario => {
   const luns = file.arrays.flatMap(({ name: array, luns: own }) => own.map((lun) => ({ ...lun, array })));
   const flat: Plain = { ...file, luns };
   const result = { ...(merged(flat, before.general, now.general) as Plain) };
   for (const list of Object.keys(now.lists) as (keyof Reading['lists'])[]) {
-    const rows = mergedRows(flat[list] as Plain[] | undefined, before.lists[list], now.lists[list]);
+    const rows = mergedRows(
+      flat[list] as Plain[] | undefined,
+      before.lists[list],
+      now.lists[list],
+      spellsOutMachines && list === 'vms',
+    );
     if (rows) result[list] = rows;
   }
   if (same(result, flat)) return file;

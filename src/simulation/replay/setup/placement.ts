@@ -8,9 +8,11 @@ import { versionOn } from '../../engine/hardware/version.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { Primary } from './read/primaries.ts';
 import { unitsIn, type Unit } from './units.ts';
+import { memoryFileAtStartMB } from '../../domain/machines/start-space.ts';
+import { layDisks } from '../../domain/machines/virtual-disks.ts';
 
 type Place = Pick<ScenarioVm, 'on' | 'state'>;
-type Wish = { unit: Unit; host: Host | undefined; states: Place['state'][] };
+type Preference = { unit: Unit; host: Host | undefined; states: Place['state'][] };
 
 /** A machine that a failure stopped, or that is on its way to another host, counts as running. */
 const stateOf = ({ phase, outage, migration, move, backupWork }: Vm): Place['state'] => {
@@ -18,10 +20,11 @@ const stateOf = ({ phase, outage, migration, move, backupWork }: Vm): Place['sta
   return phase.kind === 'off' || phase.kind === 'saved' ? phase.kind : 'running';
 };
 
-const wishOf = (unit: Unit, asPlaced: boolean): Wish => {
+const preferenceOf = (unit: Unit, asPlaced: boolean): Preference => {
   const [{ row, primary }] = unit.members;
   const written = asPlaced ? undefined : unit.hosts.find(({ name }) => name === row.on);
   const states = unit.members.map(({ row: { state }, primary: { vm, isFailedOver } }) => {
+    if (!unit.canRun) return 'off';
     // A guest cluster must start with its quorum.
     if (vm.guestCluster !== null) return unit.isOfNewGuestCluster ? 'running' : state;
     if (isFailedOver) return state ?? 'running';
@@ -54,40 +57,69 @@ const createCapacity = (world: World) => {
   };
 };
 
-const runningIn = ({ unit, states }: Wish): Vm[] =>
+const runningIn = ({ unit, states }: Preference): Vm[] =>
   unit.members.flatMap(({ primary }, i) => (states[i] === 'running' ? primary.vm : []));
 
 /** Guest clusters come first, and machines that an administrator has stopped last. */
-const rankOf = ({ unit: { members } }: Wish): number => {
+const rankOf = ({ unit: { members } }: Preference): number => {
   if (members.some(({ primary }) => primary.vm.guestCluster !== null)) return 0;
   return members.some(({ primary }) => stateOf(primary.vm) === 'running') ? 1 : 2;
 };
 
-/** Gives each unit the host of its wish, or else the one with the most free memory. What fits nowhere starts off. */
-const placesFor = (world: World, wishes: readonly Wish[]) => {
+/** A machine starts off if its LUN has no room for its memory file, as after a disk was expanded. */
+const withinSpace = (
+  { arrays, vms }: Scenario,
+  world: World,
+  preferences: readonly Preference[],
+): Preference[] => {
+  const sizes = new Map(arrays.flatMap(({ luns }) => luns).map(({ name, sizeMB }) => [name, sizeMB]));
+  const free = new Map(sizes);
+  const take = (lun: string, megabytes: number) => free.set(lun, free.get(lun)! - megabytes);
+  for (const vm of vms) for (const { lun, usedMB } of layDisks(vm, (it) => sizes.get(it)!)) take(lun, usedMB);
+  return preferences
+    .toSorted((a, b) => rankOf(a) - rankOf(b))
+    .map((preference) => ({
+      ...preference,
+      states: preference.unit.members.map(({ row, primary }, i) => {
+        const megabytes = memoryFileAtStartMB(
+          { ...row, state: preference.states[i] },
+          versionOn(world, primary.host),
+        );
+        if (megabytes > free.get(row.luns[0])!) return 'off';
+        take(row.luns[0], megabytes);
+        return preference.states[i];
+      }),
+    }));
+};
+
+/** Gives each unit the host of its preference, or else the one with the most free memory. What fits nowhere starts off. */
+const placesFor = (world: World, preferences: readonly Preference[]) => {
   const capacity = createCapacity(world);
   const places = new Map<ScenarioVm, Place>();
   let stopped = 0;
-  const put = ({ unit, states }: Wish, { name: on }: Host) =>
+  const put = ({ unit, states }: Preference, { name: on }: Host) =>
     unit.members.forEach(({ row }, i) => places.set(row, { on, state: states[i] }));
-  for (const [, alike] of [...Map.groupBy(wishes, rankOf)].toSorted(([a], [b]) => a - b)) {
-    const displaced: Wish[] = [];
-    for (const wish of alike)
-      if (wish.host && capacity.take(wish.host, runningIn(wish))) put(wish, wish.host);
-      else displaced.push(wish);
-    for (const wish of displaced) {
-      const hosts = wish.unit.hosts.toSorted((a, b) => capacity.freeMB(b) - capacity.freeMB(a));
-      const host = hosts.find((it) => capacity.take(it, runningIn(wish)));
+  for (const [, alike] of [...Map.groupBy(preferences, rankOf)].toSorted(([a], [b]) => a - b)) {
+    const displaced: Preference[] = [];
+    for (const preference of alike)
+      if (preference.host && capacity.take(preference.host, runningIn(preference)))
+        put(preference, preference.host);
+      else displaced.push(preference);
+    for (const preference of displaced) {
+      const hosts = preference.unit.hosts.toSorted((a, b) => capacity.freeMB(b) - capacity.freeMB(a));
+      const host = hosts.find((it) => capacity.take(it, runningIn(preference)));
       if (host) {
-        put(wish, host);
+        put(preference, host);
         continue;
       }
-      const fallback = wish.host ?? hosts[0];
-      const states = wish.unit.members.map(({ primary }, i) =>
-        wish.states[i] !== 'running' || capacity.take(fallback, [primary.vm]) ? wish.states[i] : 'off',
+      const fallback = preference.host ?? hosts[0];
+      const states = preference.unit.members.map(({ primary }, i) =>
+        preference.states[i] !== 'running' || capacity.take(fallback, [primary.vm])
+          ? preference.states[i]
+          : 'off',
       );
       stopped += 1;
-      put({ ...wish, states }, fallback);
+      put({ ...preference, states }, fallback);
     }
   }
   return { places, stopped };
@@ -110,13 +142,17 @@ export const placed = (
   { world, primaries, asPlaced }: { world: World; primaries: readonly Primary[]; asPlaced: boolean },
 ): Scenario => {
   const units = unitsIn(file, world, primaries);
-  const wishes = units.map((unit) => wishOf(unit, asPlaced));
-  let best = placesFor(world, wishes);
+  const preferences = withinSpace(
+    file,
+    world,
+    units.map((unit) => preferenceOf(unit, asPlaced)),
+  );
+  let best = placesFor(world, preferences);
   if (best.stopped > 0 && !asPlaced) {
     // The present hosts have room for all that runs now, even where those of the file have not.
     const present = placesFor(
       world,
-      wishes.map((wish) => ({ ...wish, host: wishOf(wish.unit, true).host })),
+      preferences.map((preference) => ({ ...preference, host: preferenceOf(preference.unit, true).host })),
     );
     if (present.stopped < best.stopped) best = present;
   }

@@ -3,7 +3,7 @@ import type { Scenario } from '../../domain/scenario.ts';
 import { buildWorld } from '../../engine/build.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import '../../engine/replica-rules.ts';
-import { checked, withoutDoneChanges } from './checked.ts';
+import { checked, scenarioOf, withoutDoneChanges } from './checked.ts';
 import { withDifferences, withIdsOf } from './differences.ts';
 import { withLibrary } from './library.ts';
 import { placed } from './placement.ts';
@@ -31,11 +31,16 @@ export const setupOf = (world: World, file: Scenario, { asPlaced = false }: Setu
   const now = readSettings(source);
   const changed = withLibrary(withDifferences(file, before, now), source);
   if (changed === file && !asPlaced) return file;
-  const followed = changed === file ? file : withoutDoneChanges(withReferences(changed, source), world.now);
-  const setup = checked(
-    withPossibleStart(placed(followed, { world, primaries: now.primaries, asPlaced }), file),
+  const started = (design: Scenario) => {
+    const followed = design === file ? file : withoutDoneChanges(withReferences(design, source), world.now);
+    return checked(withPossibleStart(placed(followed, { world, primaries: now.primaries, asPlaced }), file));
+  };
+  const short = started(changed);
+  // What the file says of a machine can be valid only where it was, such as a setting that its old host ignored.
+  const setup = scenarioOf(
+    short.ok ? short : started(withLibrary(withDifferences(file, before, now, true), source)),
   );
   // A value that the file leaves out can follow from one that changed, as the capacity of an array follows from its LUNs.
   const pinned = withDifferences(setup, withIdsOf(settingsOfFile(setup, world.seed).settings, now), now);
-  return pinned === setup ? setup : checked(pinned);
+  return pinned === setup ? setup : scenarioOf(checked(pinned));
 };

@@ -1,6 +1,6 @@
 /** Finds the virtual machines that must start on one host because they share a disk, and the hosts that they can have. */
-import type { LunId } from '../../domain/ids.ts';
-import type { Host } from '../../domain/records/hardware.ts';
+import type { ClusterId } from '../../domain/ids.ts';
+import type { Host, Lun } from '../../domain/records/hardware.ts';
 import type { Scenario, ScenarioVm } from '../../domain/scenario.ts';
 import { isApart } from '../../domain/sites/reach.ts';
 import { rootDiskOf } from '../../domain/storage/drive-letters.ts';
@@ -13,13 +13,33 @@ import { homeArrayOf } from './read/storage.ts';
 /** `row` lacks host and state if the machine is new. */
 type Member = { row: ScenarioVm; primary: Primary };
 
-export type Unit = { members: Member[]; hosts: Host[]; isOfNewGuestCluster: boolean };
+export type Unit = {
+  members: Member[];
+  hosts: Host[];
+  isOfNewGuestCluster: boolean;
+  /** False if its cluster has no node left in the site of its LUNs. */
+  canRun: boolean;
+};
 
-const candidatesOf = (world: World, { host, cluster }: Primary): Host[] => {
-  const { esx } = world.hosts[host];
-  if (cluster !== null) return hostsOfCluster(world, cluster).map((id) => world.hosts[id]);
-  if (!esx?.cluster) return [world.hosts[host]];
-  return Object.values(world.hosts).filter((it) => it.esx?.cluster === esx.cluster);
+const reaches = (world: World, host: Host, lun: Lun): boolean =>
+  !isApart(host, world.arrays[homeArrayOf(world, lun)]);
+
+/** A machine without a role leaves its host only to follow its files, after an eviction or the failover of a site. */
+const candidatesOf = (world: World, { vm, host, cluster }: Primary): Host[] => {
+  const own = world.hosts[host];
+  const nodesOf = (id: ClusterId) => hostsOfCluster(world, id).map((it) => world.hosts[it]);
+  if (cluster !== null) return nodesOf(cluster);
+  const { esx } = own;
+  if (esx?.cluster) return Object.values(world.hosts).filter((it) => it.esx?.cluster === esx.cluster);
+  const luns = vm.luns.map((id) => world.luns[id]);
+  const ofVolume = luns.find(
+    (it) => it.kind !== 'plain' && it.cluster !== null && it.cluster !== own.cluster,
+  );
+  if (ofVolume) return nodesOf(ofVolume.cluster!);
+  const hasFiles = (it: Host) => !it.esx === !esx && luns.every((lun) => reaches(world, it, lun));
+  if (hasFiles(own)) return [own];
+  const nodes = own.cluster === null ? [] : nodesOf(own.cluster);
+  return nodes.some(hasFiles) ? nodes : Object.values(world.hosts).filter((it) => !it.esx === !esx);
 };
 
 /** Applies the conditions in order, and skips one that no host meets. */
@@ -33,26 +53,29 @@ export const unitsIn = (file: Scenario, world: World, primaries: readonly Primar
   const leaders = groupLeaders(file.vms, (lun) =>
     (luns.get(lun)!.kind ?? 'plain') === 'plain' ? rootDiskOf(lun, (it) => luns.get(it)?.mountedUnder) : null,
   );
-  const reaches = (id: LunId) => (host: Host) =>
-    !isApart(host, world.arrays[homeArrayOf(world, world.luns[id])]);
+
   const isAmong = (owners?: readonly string[]) => (host: Host) =>
     !owners?.length || owners.includes(host.name);
   const conditionsOf = ({ row, primary: { vm } }: Member) => [
-    ...vm.luns.map(reaches),
+    ...vm.luns.map((id) => (host: Host) => reaches(world, host, world.luns[id])),
     isAmong(row.possibleOwners),
     isAmong(row.configurationResource?.possibleOwners),
-    ...row.luns.map((lun) =>
-      isAmong(luns.get(lun)!.kind === 'csv' ? [] : luns.get(lun)!.diskResource?.possibleOwners),
-    ),
+    ...row.luns.map((lun) => isAmong(luns.get(lun)!.diskResource?.possibleOwners)),
     (host: Host) => host.logicalCpus >= vm.vcpus,
   ];
   const all = file.vms.map((row, i) => ({ row, primary: primaries[i] }));
-  return Array.from(Map.groupBy(all, ({ row }) => leaders.get(row.name)).values(), (members) => ({
-    members,
-    hosts: narrowed(candidatesOf(world, members[0].primary), [
+  return Array.from(Map.groupBy(all, ({ row }) => leaders.get(row.name)).values(), (members) => {
+    const hosts = narrowed(candidatesOf(world, members[0].primary), [
       ...members.flatMap(conditionsOf),
       ({ name }) => !isOff.has(name),
-    ]),
-    isOfNewGuestCluster: members.some(({ row }) => isNew.has(row.name)),
-  }));
+    ]);
+    return {
+      members,
+      hosts,
+      isOfNewGuestCluster: members.some(({ row }) => isNew.has(row.name)),
+      canRun: members.every(({ primary }) =>
+        primary.vm.luns.every((id) => reaches(world, hosts[0], world.luns[id])),
+      ),
+    };
+  });
 };

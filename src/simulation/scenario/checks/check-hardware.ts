@@ -3,6 +3,7 @@ import { can } from '../../domain/versions/versions.ts';
 import { checkKnown, checkUnique } from './check-names.ts';
 import type { FileIndex, ReportProblem } from './check.ts';
 import type { DatacenterFile } from '../schema/file-schema.ts';
+import { versionOfHost } from './check-sizes.ts';
 
 const isSubnet = (subnet: string): boolean => {
   const [address, prefix] = subnet.split('/');
@@ -31,9 +32,7 @@ export const checkHosts = (file: DatacenterFile, index: FileIndex, report: Repor
     'host',
     report,
   );
-  const versions = new Map(
-    file.clusters.flatMap(({ os, nodes }) => nodes.map((node) => [node, os] as const)),
-  );
+
   file.hosts.forEach(({ name, mpio, powerPlan, nics, paused }, i) => {
     if (paused && !index.clusterOf.has(name))
       report(
@@ -41,13 +40,13 @@ export const checkHosts = (file: DatacenterFile, index: FileIndex, report: Repor
         `${name} is not in a cluster, and only a node can be paused.`,
         'Remove this field.',
       );
-    if (powerPlan === 'highPerformance' && !can(versions.get(name), 'coreParking'))
+    if (powerPlan === 'highPerformance' && !can(versionOfHost(index, name), 'coreParking'))
       report(
         ['hosts', i, 'powerPlan'],
         `${name} runs Windows Server 2008, which does not support Core Parking, so the power plan has no effect.`,
         'Remove this field, or make sure that the host is in a cluster with "os": "2008R2" or later.',
       );
-    if (mpio === 'leastBlocks' && !can(versions.get(name), 'leastBlocks'))
+    if (mpio === 'leastBlocks' && !can(versionOfHost(index, name), 'leastBlocks'))
       report(
         ['hosts', i, 'mpio'],
         'The policy Least Blocks needs Windows Server 2008 R2 or later.',

@@ -1,28 +1,25 @@
-/** Checks the owners of unused LUNs, and the settings of groups and resources without a virtual machine. */
-import type { ScenarioGroup, ScenarioResource } from '../../domain/clusters/own-settings.ts';
-import { policyProblems } from '../../domain/clusters/policies.ts';
+/** Checks the owners of unused LUNs, and the settings of single resources. */
+import { policyProblems, type ScenarioResource } from '../../domain/clusters/policies.ts';
 import { can } from '../../domain/versions/versions.ts';
 import type { FieldPath } from '../problems.ts';
 import type { DatacenterFile } from '../schema/file-schema.ts';
 import { checkKnown } from './check-names.ts';
 import type { FileIndex, ReportProblem } from './check.ts';
 
-type Own = Partial<ScenarioGroup & ScenarioResource> | undefined;
-
-/** `cluster`: the one whose nodes the settings may name, if that is known. */
-const checkSettings = (
-  own: Own,
+const checkResource = (
+  own: ScenarioResource | undefined,
   path: FieldPath,
-  cluster: string | undefined,
   index: FileIndex,
   report: ReportProblem,
 ) => {
-  for (const field of ['preferredOwners', 'possibleOwners'] as const)
-    own?.[field]?.forEach((owner, n) => {
-      const actual = index.clusterOf.get(owner);
-      if (actual === undefined || actual !== (cluster ?? actual))
-        report([...path, field, n], `${owner} is not a node of ${cluster ?? 'a cluster'}.`, 'Choose a node.');
-    });
+  own?.possibleOwners.forEach((owner, n) => {
+    if (!index.clusterOf.has(owner))
+      report(
+        [...path, 'possibleOwners', n],
+        `${owner} is not a node of a cluster.`,
+        'Enter the name of a node.',
+      );
+  });
   for (const { field, min, max } of policyProblems(own?.policies ?? {}))
     report(
       [...path, 'policies', field.replace(/Ms$/, '')],
@@ -58,26 +55,13 @@ const checkOwner = (
 };
 
 export const checkOwnSettings = (file: DatacenterFile, index: FileIndex, report: ReportProblem): void => {
-  file.clusters.forEach((cluster, i) => {
-    for (const field of ['coreGroups', 'coreResources'] as const)
-      for (const [key, own] of Object.entries<Own>(cluster[field] ?? {}))
-        checkSettings(own, ['clusters', i, field, key], cluster.name, index, report);
-  });
-  file.vms.forEach(({ configurationResource, on }, i) =>
-    checkSettings(
-      configurationResource,
-      ['vms', i, 'configurationResource'],
-      index.clusterOf.get(on),
-      index,
-      report,
-    ),
+  file.vms.forEach((vm, i) =>
+    checkResource(vm.configurationResource, ['vms', i, 'configurationResource'], index, report),
   );
   file.arrays.forEach(({ luns }, a) =>
     luns.forEach((lun, l) => {
-      const path = ['arrays', a, 'luns', l];
-      checkOwner(lun, [...path, 'presentedTo'], index, report);
-      for (const field of ['diskResource', 'volumeGroup'] as const)
-        checkSettings(lun[field], [...path, field], undefined, index, report);
+      checkOwner(lun, ['arrays', a, 'luns', l, 'presentedTo'], index, report);
+      checkResource(lun.diskResource, ['arrays', a, 'luns', l, 'diskResource'], index, report);
     }),
   );
 };

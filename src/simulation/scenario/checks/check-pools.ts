@@ -26,6 +26,9 @@ type Checked = {
   report: ReportProblem;
 };
 
+const serversOf = ({ pool }: PoolArray, { nodes }: Cluster): number =>
+  Math.max(nodes.length, pool!.formerServers ?? 0);
+
 const checkCluster = ({ file, array, position, cluster, report }: Checked): void => {
   const at = ['clusters', file.clusters.indexOf(cluster)];
   const { name, os, nodes, quorumModel } = cluster;
@@ -36,7 +39,7 @@ const checkCluster = ({ file, array, position, cluster, report }: Checked): void
       `Storage Spaces Direct needs ${OS_NAMES[first]} or later, but ${name} runs ${OS_NAMES[os]}.`,
       `Change the "os" of the cluster to "${first}" or later, or use an array.`,
     );
-  if (nodes.length < POOL_SERVERS.min || nodes.length > POOL_SERVERS.max)
+  if (serversOf(array, cluster) < POOL_SERVERS.min || nodes.length > POOL_SERVERS.max)
     report(
       [...at, 'nodes'],
       `A storage pool needs ${POOL_SERVERS.min} to ${POOL_SERVERS.max} servers, but ${name} has ${nodes.length}.`,
@@ -107,9 +110,13 @@ const checkCache = ({ array, position, report }: Checked): void => {
 };
 
 const checkVolumes = ({ array, position, cluster, report }: Checked): void => {
-  const { nodes, os } = cluster;
+  const { os } = cluster;
   array.luns.forEach(({ inPool }, l) => {
-    const why = whyNotOffered(inPool!.resiliency, { servers: nodes.length, drives: array.pool!.drives, os });
+    const why = whyNotOffered(inPool!.resiliency, {
+      servers: serversOf(array, cluster),
+      drives: array.pool!.drives,
+      os,
+    });
     if (why !== null)
       report(
         ['arrays', position, 'luns', l, 'resiliency'],
@@ -118,7 +125,7 @@ const checkVolumes = ({ array, position, cluster, report }: Checked): void => {
       );
   });
   const [neededMB, sizeMB] = [sumOf(array.luns, footprintMB), array.disks * driveMB(array.pool!)];
-  if (neededMB > sizeMB)
+  if (neededMB > sizeMB && array.pool!.formerServers === undefined)
     report(
       ['arrays', position, 'luns'],
       `With their copies, the volumes take ${formatCount(Math.ceil(neededMB))} MB, but the drives of ${array.name} have ${formatCount(Math.floor(sizeMB))} MB.`,

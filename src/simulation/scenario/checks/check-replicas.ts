@@ -22,7 +22,7 @@ export const checkReplicas = (
     if (!checkKnown(lun, luns, 'LUN', path, report)) return;
     if (vms.some((vm) => vm.luns.includes(lun) && endOf(vm.on) !== end))
       report(path, `${lun} has virtual machines that are not on ${end.name}.`, 'Name another LUN.');
-    else if ('nodes' in end !== (luns.get(lun)!.kind === 'csv'))
+    else if ('nodes' in end !== (luns.get(lun)!.kind === 'csv') && luns.get(lun)!.presentedTo !== end.name)
       report(
         path,
         `${lun} cannot hold the replicas of ${end.name}.`,
@@ -55,7 +55,7 @@ export const checkReplicas = (
     const path = ['vms', i, 'replica'];
     if (!replica || !checkKnown(replica.to, ends, 'cluster or host', [...path, 'to'], report)) return;
     const [from, to] = [endOf(on), ends.get(replica.to)!];
-    if (from === to || !to.replicaServer)
+    if (from === to || !(to.replicaServer ?? replica.isRefused))
       return report(
         [...path, 'to'],
         `${to.name} cannot receive a replica of ${name}.`,
@@ -70,7 +70,7 @@ export const checkReplicas = (
     if (disks?.some(({ type }) => type === 'pass-through'))
       report(path, `${name} has a pass-through disk, which cannot be replicated.`, 'Remove "replica".');
     if (replica.lun !== undefined) checkLun(replica.lun, to, [...path, 'lun']);
-    else if (to.replicaServer.lun === undefined)
+    else if (to.replicaServer?.lun === undefined)
       report(path, `The replica of ${name} has no LUN.`, 'Add "lun" here or to the replica server.');
   });
 };

@@ -48,12 +48,15 @@ const checkStorage = (file: DatacenterFile, index: FileIndex, report: ReportProb
       ? `${host} is in ${here} and cannot reach ${lun}, which is in ${there}.`
       : null;
   };
-  file.vms.forEach(({ on, luns }, i) => {
-    const reason = luns.map((lun) => apart(on, lun)).find((one) => one !== null);
+  const isAccepted = (lun: string | null) => index.luns.get(lun ?? '')?.presentedTo !== undefined;
+  file.vms.forEach(({ on, luns, state }, i) => {
+    const reason = luns
+      .map((lun) => (state === 'off' && isAccepted(lun) ? null : apart(on, lun)))
+      .find((one) => one !== null);
     if (reason) report(['vms', i, 'on'], reason, 'Choose a host and LUNs in the same site.');
     const { nodes = [], os } = index.clusters.get(index.clusterOf.get(on) ?? '') ?? {};
     const unmounted = luns
-      .filter((lun) => !worksInSites(index.luns.get(lun)?.kind, os))
+      .filter((lun) => !worksInSites(index.luns.get(lun)?.kind, os) && !isAccepted(lun))
       .flatMap((lun) => nodes.flatMap((node) => apart(node, lun) ?? []));
     if (!reason && unmounted.length > 0)
       report(
@@ -64,7 +67,7 @@ const checkStorage = (file: DatacenterFile, index: FileIndex, report: ReportProb
   });
   file.clusters.forEach(({ nodes, witness }, i) => {
     const reason = nodes.map((node) => apart(node, witness)).find((one) => one !== null);
-    if (reason)
+    if (reason && !(isAccepted(witness) && nodes.some((node) => apart(node, witness) === null)))
       report(
         ['clusters', i, 'witness'],
         reason,

@@ -15,6 +15,7 @@ import type { FieldPath } from '../problems.ts';
 import { checkPolicies } from '../schema/policies.ts';
 import { isFrom2012 } from '../../domain/machines/guest-abilities.ts';
 import { vmVersionsOn } from '../../domain/machines/vm-versions.ts';
+import { memoryFileAtStartMB } from '../../domain/machines/start-space.ts';
 
 type Vm = DatacenterFile['vms'][number];
 type Check = (vm: Vm, i: number, index: FileIndex, report: ReportProblem) => void;
@@ -186,7 +187,7 @@ const checkLuns = (
         'Change the "os" of the cluster to "2008R2" or later, or the "kind" of the LUN to "cluster-file-system".',
       );
     use.needed += laid.reduce((sum, disk) => sum + (disk.lun === name ? disk.usedMB : 0), 0);
-    if (n === 0) use.needed += vm.ramMB;
+    if (n === 0) use.needed += memoryFileAtStartMB(vm, versionOfHost(index, vm.on));
     use.vms.push(vm.name);
     uses.set(name, use);
     const size = index.luns.get(name)?.sizeMB ?? 0;

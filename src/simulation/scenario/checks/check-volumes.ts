@@ -12,6 +12,8 @@ const scopes = (file: DatacenterFile, index: FileIndex): Map<string, string> => 
   const found = new Map<string, string>(index.witnesses);
   for (const { luns, on } of file.vms)
     for (const name of luns) found.set(name, index.clusterOf.get(on) ?? on);
+  for (const { name, presentedTo } of index.luns.values())
+    if (presentedTo && !found.has(name)) found.set(name, presentedTo);
   for (const name of found.keys()) {
     const under = index.luns.get(name)?.mountedUnder;
     // A disk that only holds mount points belongs to the same owner. Disks that are added here are visited by this loop, too.
@@ -81,10 +83,10 @@ const checkMountPoint = (
       `${witness} is the witness disk, which cannot be used with mount points (event 1208).`,
       'Give the witness disk a drive letter, and choose another root disk.',
     );
-  else if (scope !== rootScope)
+  else if (scope !== null && scope !== rootScope)
     report(
       at,
-      `${lun.name} belongs to ${scope ?? 'no cluster or host'}, but ${under} belongs to ${rootScope}. A mounted disk and the disk with its mount point must be in the same group (event 1183).`,
+      `${lun.name} belongs to ${scope}, but ${under} belongs to ${rootScope}. A mounted disk and the disk with its mount point must be in the same group (event 1183).`,
       'Mount the disk under another disk of the same group, or use its GUID path.',
     );
 };

@@ -31,6 +31,15 @@ export const name = z
   .refine(isVisible, { error: nameError })
   .meta({ description: 'A name, unique among objects of the same kind' });
 
+/** As in Windows, a second port on a network gets a number: "Public #2". */
+export const portName = z
+  .string({ error: nameError })
+  .overwrite(cleanName)
+  .regex(new RegExp(NAME_PATTERN.source.replaceAll('$', String.raw`( #\d{1,2})?$`), 'u'), {
+    error: nameError,
+  })
+  .refine(isVisible, { error: nameError });
+
 const LINE_ERROR = `a name is needed: ${LINE_RULE}`;
 /** Free text on one line, for names that have no technical rule. */
 export const line = z
@@ -95,6 +104,12 @@ const listed = (values: readonly string[]) =>
 
 export const oneOf = <const T extends readonly [string, ...string[]]>(values: T) =>
   z.enum(values, { error: `it must be one of: ${listed(values)}` });
+
+const LETTER_ERROR = 'a drive letter from E to Z, or null, is needed';
+export const driveLetter = z
+  .string({ error: LETTER_ERROR })
+  .regex(/^[E-Z]$/, { error: LETTER_ERROR })
+  .nullable();
 
 const SLOT_ERROR = 'a place such as "SCSI 0:1" or "IDE 1:1" is needed';
 export const diskSlot = z

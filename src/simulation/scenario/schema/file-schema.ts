@@ -10,12 +10,14 @@ import { POWER_PLANS } from '../../domain/hosts/power.ts';
 import { GUEST_CLUSTER_KINDS, GUEST_NODES } from '../../domain/clusters/guest-clusters.ts';
 import { LARGEST } from '../../domain/versions/versions.ts';
 import {
+  driveLetter,
   duration,
   line,
   listSchema,
   measureSchema,
   name,
   oneOf,
+  portName,
   diskSlot,
   witnessShare,
   textSchema,
@@ -38,7 +40,7 @@ import { customers } from './customer-schema.ts';
 import { money } from './money-schema.ts';
 import { TARGET_FIELDS } from './targets-schema.ts';
 import { timedAction, randomFault } from './action-schema.ts';
-import { failbackWindow, policies } from './policies.ts';
+import { failbackWindow, ownResource, policies } from './policies.ts';
 import { clusterResiliencyFields, groupResiliencyFields } from './resiliency-schema.ts';
 import { voteFields } from './vote-schema.ts';
 import { esx } from './vmware-schema.ts';
@@ -52,7 +54,6 @@ import {
   lunManagementFields,
   placement,
 } from './management-schema.ts';
-import { coreSettingFields, diskSettingFields, ownResource } from './own-settings-schema.ts';
 import { runbook } from './runbook-schema.ts';
 import { backupStores, inDomain } from './store-schema.ts';
 
@@ -89,7 +90,7 @@ const port = z.strictObject({
     description:
       'Ports in the same team act as one adapter, which stays connected while any of them has a link',
   }),
-  name,
+  name: portName,
   purpose,
   network: name
     .nullable()
@@ -155,9 +156,12 @@ const host = z.strictObject({
     description:
       'In 2008 R2 or later, Balanced parks idle processors and High performance does not; highPerformance needs 2008 R2 or later',
   }),
-  fabric: oneOf(FABRIC_KEYS)
+  fabric: oneOf([...FABRIC_KEYS, 'pool'])
     .default('iscsi-1g')
-    .meta({ description: 'How the host connects to shared storage' }),
+    .meta({
+      description:
+        'How the host connects to shared storage; pool: it has only drives for Storage Spaces Direct',
+    }),
   mpio: oneOf(MPIO_POLICIES).nullable().default(null).meta({
     description:
       'MPIO load balance policy; null: Round Robin for two 1 GbE ports, for iSCSI from 25 Gbit/s and for Fibre Channel from 16 Gbit/s, otherwise Fail Over Only. leastBlocks needs 2008 R2 or later',
@@ -177,20 +181,13 @@ const host = z.strictObject({
   inDomain,
 });
 
-const LETTER_ERROR = 'a drive letter from E to Z, or null, is needed';
-
 const lun = z.strictObject({
   name,
   sizeMB: wholeSchema(64, 64 * GIGANTIC_MB, 'MB'),
-  letter: z
-    .string({ error: LETTER_ERROR })
-    .regex(/^[E-Z]$/, { error: LETTER_ERROR })
-    .nullable()
-    .default(null)
-    .meta({
-      description:
-        'Drive letter; null: none. A cluster can use 21 drive letters, not counting that of the witness disk',
-    }),
+  letter: driveLetter.default(null).meta({
+    description:
+      'Drive letter; null: none. A cluster can use 21 drive letters, not counting that of the witness disk',
+  }),
   mountedUnder: name.nullable().default(null).meta({
     description:
       'The LUN that contains the mount point of this LUN; both are in the same group, and the one with the mount point comes online first. With neither a mount point nor a drive letter, the GUID path is used',
@@ -203,7 +200,10 @@ const lun = z.strictObject({
     description: 'Preferred controller of the LUN; null: alternates between A and B in the order of the LUNs',
   }),
   ...lunManagementFields,
-  ...diskSettingFields,
+  diskResource: ownResource.meta({
+    description:
+      'Possible owners and policies of its disk resource; default: those of its first virtual machine',
+  }),
 });
 
 const array = z.strictObject({
@@ -293,7 +293,6 @@ const cluster = z.strictObject({
   ...clusterResiliencyFields,
   roleSettings,
   ...clusterManagementFields,
-  ...coreSettingFields,
   randomizeOwners: z.boolean().default(true).meta({
     description:
       'After the loss of a node, groups without preferred owners fail over to a random node, and virtual machines from 2012 R2 on to the one with the most free memory; false: in the order of the nodes',

@@ -44,6 +44,9 @@ export const hostManagementFields = {
   lacks: listSchema(oneOf(HOST_PARTS), HOST_PARTS.length).optional().meta({
     description: 'For a host that is partly set up: the parts that are still missing. It replaces "bare"',
   }),
+  inAllHosts: z.boolean().optional().meta({
+    description: 'An ESX host is in no host group, not even that of its VirtualCenter server; default: false',
+  }),
   poolDrives: wholeSchema(POOL_DRIVES.min, POOL_DRIVES.max)
     .optional()
     .meta({ description: 'For a server of a pool: its capacity drives; default: "drives" of the pool' }),
@@ -73,7 +76,7 @@ const diskNumber = wholeSchema(1, LIMITS.luns * LIMITS.arrays);
 export const lunManagementFields = {
   presentedTo: name.optional().meta({
     description:
-      'For a LUN without virtual machines: the cluster, the single host or the VirtualCenter server that has it; default: none',
+      'For a LUN without virtual machines: the cluster, the single host or the VirtualCenter server that has it; default: none. For a LUN in use, it accepts that nodes in another site cannot reach it',
   }),
   prepared: z
     .strictObject({

@@ -1,9 +1,14 @@
 /** Schema of the policies of groups and resources. A file needs only those that differ from the defaults of 2008. */
 import { z } from 'zod';
-import { policyProblems, type ResourcePolicies } from '../../domain/clusters/policies.ts';
+import {
+  policyProblems,
+  type ResourcePolicies,
+  type ScenarioResource,
+} from '../../domain/clusters/policies.ts';
 import { formatFileDuration } from './duration.ts';
-import { duration, wholeSchema } from './fields.ts';
+import { duration, listSchema, name, wholeSchema } from './fields.ts';
 import type { FieldPath } from '../problems.ts';
+import { LIMITS } from '../limits.ts';
 
 export const failbackWindow = z
   .strictObject({ start: wholeSchema(0, 23), end: wholeSchema(0, 23) })
@@ -66,6 +71,15 @@ export const toPolicies = (file: PoliciesInFile): Partial<ResourcePolicies> => {
   }
   return policies;
 };
+
+/** The settings of a resource that differ from those of its virtual machine. */
+export const ownResource = z
+  .strictObject({
+    possibleOwners: listSchema(name, LIMITS.nodes).default([]),
+    policies: policies.default({}),
+  })
+  .transform((it): ScenarioResource => ({ ...it, policies: toPolicies(it.policies) }))
+  .optional();
 
 type ReportProblem = (path: FieldPath, reason: string, next: string) => void;
 

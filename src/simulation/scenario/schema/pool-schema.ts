@@ -1,11 +1,10 @@
 /** Schema of a pool of Storage Spaces Direct. */
 import { assumed } from './assumed-schema.ts';
 import { z } from 'zod';
-import { POOL_DRIVES, RESILIENCIES } from '../../domain/pools/layouts.ts';
+import { POOL_DRIVES, POOL_SERVERS, RESILIENCIES } from '../../domain/pools/layouts.ts';
 import { LUN_SIZES } from '../../domain/storage/volume-limits.ts';
-import { listSchema, measureSchema, name, oneOf, wholeSchema } from './fields.ts';
+import { driveLetter, listSchema, measureSchema, name, oneOf, wholeSchema } from './fields.ts';
 import { LIMITS } from '../limits.ts';
-import { diskSettingFields } from './own-settings-schema.ts';
 
 const resiliency = oneOf(RESILIENCIES).optional().meta({
   description:
@@ -16,7 +15,7 @@ const volume = z.strictObject({
   name,
   sizeMB: wholeSchema(LUN_SIZES.min, LUN_SIZES.max, 'MB'),
   resiliency,
-  ...diskSettingFields,
+  letter: driveLetter.optional(),
 });
 
 export const pool = z.strictObject({
@@ -32,6 +31,9 @@ export const pool = z.strictObject({
   }),
   cacheDrives: wholeSchema(0, 16).default(0).meta({
     description: 'Cache drives in each server: none, or at least 2. Hard disks need them',
+  }),
+  formerServers: wholeSchema(POOL_SERVERS.min, POOL_SERVERS.max).optional().meta({
+    description: 'How many servers the pool had before nodes were evicted, which its volumes were made for',
   }),
   repairMBs: measureSchema(1, 100_000, 'MB/s').optional().meta({
     description:

@@ -48,6 +48,10 @@ export const replica = z
       description: 'When an automatic resynchronization may begin, in minutes after midnight; default: 1110',
     }),
     resyncToMinute: minuteOfDay.meta({ description: 'The end of that window; default: 360' }),
+    isRefused: z
+      .boolean()
+      .optional()
+      .meta({ description: 'The other end has stopped accepting replicas, so it needs no replicaServer' }),
     excludedDisks,
     state: oneOf(STARTING_STATES).default('Replicating'),
     lastCopyAgeMinutes: wholeSchema(0, 527_040, 'minutes')

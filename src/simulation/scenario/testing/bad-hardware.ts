@@ -132,7 +132,7 @@ export const BAD_HARDWARE: BadFile[] = [
     given: 'a fabric that there is not',
     changes: [['hosts[0].fabric', 'infiniband']],
     field: 'hosts[0].fabric',
-    says: 'The value is "infiniband". It must be one of: iscsi-1g, iscsi-2x1g, iscsi-10g, fc-1g, fc-2g, fc-4g, fc-8g, sas-3g, iscsi-25g, iscsi-100g, fc-16g, fc-32g.',
+    says: 'The value is "infiniband". It must be one of: iscsi-1g, iscsi-2x1g, iscsi-10g, fc-1g, fc-2g, fc-4g, fc-8g, sas-3g, iscsi-25g, iscsi-100g, fc-16g, fc-32g, pool.',
   },
   {
     given: 'a power that there is not',

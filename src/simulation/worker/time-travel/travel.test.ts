@@ -218,6 +218,21 @@ describe('branches', () => {
     expect(await lab.timeline('undo', {})).toMatchObject({ error: 'branch-refused' });
   });
 
+  it.each([
+    [1, ['Main', 'Before Undo']],
+    [2, ['Main', 'Before Undo', 'Before Undo 2']],
+  ])(
+    'given %i undone actions, when another action is taken and undone, then the branches are %j',
+    async (count, names) => {
+      const lab = await start();
+      for (let i = 1; i <= count; i += 1) await lab.send('pauseVm', { vm: `vm:${i}` });
+      for (let i = 1; i <= count; i += 1) await lab.timeline('undo', {});
+      await lab.send('injectFault', KILL);
+      await lab.timeline('undo', {});
+      expect(await lab.names()).toEqual(names);
+    },
+  );
+
   it('given two actions at one instant, when both are undone, then each hash returns, and one branch keeps what was undone', async () => {
     const lab = await start();
     await lab.advance(7_000);

@@ -20,6 +20,7 @@ import {
   type CommandRules,
 } from '../../checks/command-rule.ts';
 import { clusteredAt, lifeIn, editableServices, servicesIn } from './defined.ts';
+import { SERVICE_COMMANDS } from '../../../domain/business-figures/figure-commands.ts';
 
 type Change = Omit<ActionArgs['changeService'], 'service'>;
 
@@ -132,7 +133,7 @@ export const serviceActions: Pick<CommandRules, ServiceAction> = {
         ? refuse('too-many-services', 'name', { most: SERVICE_LIMITS.services })
         : checkService(ctx.world, change, service, others);
     if (refusal) return refusal;
-    return saveServices(ctx, 'Add service', service.name, [
+    return saveServices(ctx, SERVICE_COMMANDS.addService, service.name, [
       ...freeing(servicesIn(ctx.world), service.name),
       service,
     ]);
@@ -150,7 +151,7 @@ export const serviceActions: Pick<CommandRules, ServiceAction> = {
     const all = freeing(servicesIn(ctx.world), service.name).map((it) =>
       it.name === name ? service : withRenamed(it, name, service.name),
     );
-    return saveServices(ctx, 'Change service', service.name, all);
+    return saveServices(ctx, SERVICE_COMMANDS.changeService, service.name, all);
   },
   removeService: (ctx, { service: name }) => {
     const present = editableServices(ctx.world);
@@ -164,6 +165,6 @@ export const serviceActions: Pick<CommandRules, ServiceAction> = {
     // The service is only ended, so that it stays in its past incidents.
     const { now: until } = ctx.world;
     const all = servicesIn(ctx.world).map((it) => (it.name === name ? { ...it, until } : it));
-    return saveServices(ctx, 'Remove service', name, all);
+    return saveServices(ctx, SERVICE_COMMANDS.removeService, name, all);
   },
 };

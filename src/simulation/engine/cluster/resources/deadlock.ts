@@ -66,6 +66,7 @@ export const deadlockFound: Rule<'resource' | 'fault' | 'node'> = (ctx, ids) => 
   const eventId = ctx.emit('monitorEnded', { node: ids.node }, { cause: dead });
   const resource = ctx.edit('resources', id);
   resource.policies = policiesSet({ ...resource.policies, separateMonitor: true });
+  if (!apart) resource.isSeparatedByCluster = true;
   endFault(ctx, ids, eventId);
   if (apart) return failAll(ctx, resource.group, [id], eventId);
   for (const group of ctx.world.clusters[ctx.world.nodes[ids.node].cluster].groups)

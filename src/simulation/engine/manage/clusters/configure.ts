@@ -238,6 +238,7 @@ export const configureResource: CommandRule<'configureResource'> = (ctx, { resou
   );
   const before = [captureProperties(world, 'resources', id, ['policies', 'possibleOwners'])];
   const resource = ctx.edit('resources', id);
+  if (input.policies?.separateMonitor !== undefined) delete resource.isSeparatedByCluster;
   resource.policies = policies();
   resource.possibleOwners = ownersOf(world, id, input);
   trimToThreshold(ctx, id);

@@ -40,10 +40,10 @@ const endOf = (world: World, names: IdsByName, name: string): End => {
 
 /** Presents a volume to one end of a replication, even if no virtual machine uses it. */
 const present = (world: World, id: LunId, { host, cluster }: End): LunId => {
-  if (cluster !== null) {
+  if (cluster !== null && world.luns[id].kind !== 'plain') {
     world.luns[id].cluster = cluster;
     share(world, id);
-  } else if (world.luns[id].reservedBy === null) attach(world, id, host);
+  } else if (cluster === null && world.luns[id].reservedBy === null) attach(world, id, host);
   return id;
 };
 

@@ -5,6 +5,7 @@ import type { HostGroup } from '../../../domain/records/hardware.ts';
 import { newNumber } from '../../build/names.ts';
 import type { World } from '../../kernel/world.ts';
 import { newHostGroup } from '../../records/hardware.ts';
+import type { Scenario } from '../../../domain/scenario.ts';
 
 /** Makes a LUN a datastore that all running hosts of a VirtualCenter server have mounted. */
 export const mountDatastore = (world: World, id: LunId, virtualCenter: string): void => {
@@ -35,17 +36,19 @@ export const groupEsxHosts = (world: World, hosts: readonly HostId[]): HostGroup
   return added;
 };
 
-/** A datastore belongs to the server of its virtual machines, and an empty one to the first server. */
-export const addEsx = (world: World): void => {
+/** A datastore belongs to the server of its virtual machines, and an empty one by default to the first server. */
+export const addEsx = (world: World, scenario: Scenario): void => {
   const hosts = Object.values(world.hosts).filter(({ esx }) => esx !== null);
   if (hosts.length === 0) return;
+  const ungrouped = new Set(scenario.hosts.flatMap(({ name, inAllHosts }) => (inAllHosts ? name : [])));
+  const owners = new Map(scenario.arrays.flatMap(({ luns }) => luns).map((it) => [it.name, it.presentedTo]));
   groupEsxHosts(
     world,
-    hosts.flatMap(({ id, hostGroup }) => (hostGroup === null ? [id] : [])),
+    hosts.flatMap(({ id, name, hostGroup }) => (hostGroup === null && !ungrouped.has(name) ? [id] : [])),
   );
-  for (const { id, kind, vms } of Object.values(world.luns)) {
+  for (const { id, name, kind, vms } of Object.values(world.luns)) {
     if (kind !== 'vmfs') continue;
     const host = vms.length > 0 ? world.hosts[world.vms[vms[0]].lastHost] : hosts[0];
-    mountDatastore(world, id, host.esx!.virtualCenter);
+    mountDatastore(world, id, (vms.length === 0 && owners.get(name)) || host.esx!.virtualCenter);
   }
 };

@@ -135,6 +135,7 @@ export const RESOURCE_FIELDS = {
   since: 'condition',
   until: 'condition',
   wanted: 'condition',
+  isSeparatedByCluster: 'condition',
   restartTimes: 'condition',
   retryAt: 'condition',
   hungUntil: 'condition',

@@ -92,7 +92,7 @@ export const VM_FIELDS = {
   checkHeartbeat: 'copied',
   cpuCompatibility: 'copied',
   offlineAction: 'copied',
-  startsWithHost: 'copied',
+  startsWithHost: 'setting',
   keepBackups: 'copied',
   usedMB: 'setting',
   dynamicMemory: MEMORY_FIELDS,

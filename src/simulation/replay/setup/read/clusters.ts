@@ -4,17 +4,11 @@ import type { GuestCluster } from '../../../domain/clusters/guest-clusters.ts';
 import type { Cluster } from '../../../domain/records/failover-cluster.ts';
 import type { ScenarioCluster, ScenarioGuestCluster } from '../../../domain/scenario.ts';
 import { VERSIONS } from '../../../domain/versions/versions.ts';
-import { coreGroupsOf, coreResourcesOf } from '../../../engine/build/own-settings.ts';
 import type { World } from '../../../engine/kernel/world.ts';
-import { mapValues } from '../../../domain/actions/field.ts';
 import { CLUSTER_FIELDS, GUEST_CLUSTER_FIELDS } from '../fields/clusters.ts';
 import { copied } from '../fields/field.ts';
 import { readReplicaServer } from './hardware.ts';
-import { readOwnGroup, readOwnResource } from './roles.ts';
 import { nameIn, nodeNames, unless, type Row } from './source.ts';
-
-const unlessEmpty = <T extends object>(parts: T): T | undefined =>
-  Object.values(parts).some(Boolean) ? parts : undefined;
 
 const readVotes = (world: World, { votes }: Cluster) =>
   votes && {
@@ -38,8 +32,6 @@ export const readCluster = (world: World, cluster: Cluster): Row<ScenarioCluster
   approvedLevel: unless(0, cluster.approvedLevel),
   replicaBroker: nameIn(world.groups, cluster.replicaBroker),
   replicaServer: readReplicaServer(world, cluster.replicaServer),
-  coreGroups: unlessEmpty(mapValues(coreGroupsOf(world, cluster), (it) => readOwnGroup(world, it))),
-  coreResources: unlessEmpty(mapValues(coreResourcesOf(world, cluster), (it) => readOwnResource(world, it))),
 });
 
 export const readGuestCluster = (world: World, cluster: GuestCluster): Row<ScenarioGuestCluster> => {

@@ -47,8 +47,10 @@ export const readHost = (source: Source, host: Host): Row<ScenarioHost> => {
     updateLevel: unless(0, host.updateLevel),
     nics: readPorts(source, host),
     poolDrives: poolDrivesOf(world, host),
+    inAllHosts: (host.esx !== null && host.hostGroup === null) || undefined,
     shutdownGraceMs: host.shutdownGraceIsSet ? host.shutdownGraceMs : undefined,
-    replicaServer: readReplicaServer(world, host.replicaServer),
+    // A node accepts replicas only through the broker of its cluster.
+    replicaServer: host.cluster === null ? readReplicaServer(world, host.replicaServer) : undefined,
   };
 };
 

@@ -15,7 +15,7 @@ import { ADAPTER_FIELDS, MEMORY_FIELDS, REPLICA_FIELDS, VM_FIELDS } from '../fie
 import { readDisks } from './disks.ts';
 import type { Primary } from './primaries.ts';
 import { readGroup, readOwnResource, readResource } from './roles.ts';
-import { nameIn, recordIn, unless, type Row, type Source } from './source.ts';
+import { recordIn, unless, type Row, type Source } from './source.ts';
 
 const ONE_ADAPTER = [{ macType: 'static', dhcpReservation: false, connected: true, mac: undefined }];
 
@@ -49,10 +49,16 @@ const startStateOf = (now: Replica, before: Replica | undefined): ScenarioReplic
 
 const readReplica = ({ world, first }: Source, vm: Vm, replica: Replica) => {
   const { host, machine } = replica;
+  // A copy on a shared volume belongs to its cluster, even if its host was evicted.
+  const lun = world.luns[machine.luns[0]];
+  const cluster = replica.cluster ?? (lun.kind === 'plain' ? null : lun.cluster);
+  const end = cluster ? world.clusters[cluster] : world.hosts[host];
+  const accepts = end.replicaServer !== undefined && (cluster !== null || world.hosts[host].cluster === null);
   return {
     ...copied(replica, REPLICA_FIELDS),
-    to: nameIn(world.clusters, replica.cluster ?? world.hosts[host].cluster) ?? world.hosts[host].name,
-    lun: world.luns[machine.luns[0]].name,
+    to: end.name,
+    lun: lun.name,
+    isRefused: !accepts || undefined,
     excludedDisks: vm.disks.slice(1).flatMap((disk) => (twinOf(machine, disk) ? [] : diskName(vm, disk))),
     state: startStateOf(replica, recordIn(first.vms, vm.id)?.replica),
   };
@@ -72,6 +78,9 @@ export const readMachine = (source: Source, primary: Primary): Row<ScenarioVm> =
   const { world } = source;
   const { vm, cluster, host } = primary;
   const { dvd, integration } = vm;
+  // The default of a file is highly available, which means nothing to a machine that no cluster has a part in.
+  const isAlone =
+    world.hosts[host].cluster === null && vm.luns.every((lun) => world.luns[lun].cluster === null);
   return {
     ...copied(vm, VM_FIELDS),
     ...readMemory(world, vm),
@@ -79,10 +88,12 @@ export const readMachine = (source: Source, primary: Primary): Row<ScenarioVm> =
     ...readGroup(world, primary.group),
     ...readResource(world, primary.resource),
     configurationResource: readConfiguration(source, primary),
-    highlyAvailable: vm.esx?.restarts ?? (cluster !== null || world.hosts[host].cluster === null),
+    highlyAvailable: vm.esx?.restarts ?? (cluster !== null || isAlone),
     changesMBPerHour: vm.changesMBh,
     integrationServices: vm.integrationServices && (Object.values(integration).every(Boolean) || integration),
-    startsIfRunning: vm.startsIfRunning || undefined,
+    // A cluster ignores the start action of its machines, and a file cannot have one for them.
+    startsWithHost: cluster === null && vm.startsWithHost,
+    startsIfRunning: (cluster === null && vm.startsIfRunning) || undefined,
     startDelaySeconds: vm.startDelayMs / SECOND || undefined,
     adapters: vm.adapters ? readAdapters(vm) : undefined,
     dvd: dvd ? { iso: dvd.iso, source: dvd.host ? 'host' : 'library' } : undefined,

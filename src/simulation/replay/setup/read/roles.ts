@@ -1,5 +1,4 @@
 /** Reads the settings of groups and resources. */
-import type { ScenarioGroup, ScenarioResource } from '../../../domain/clusters/own-settings.ts';
 import type { Group, Resource } from '../../../domain/records/groups.ts';
 import type { World } from '../../../engine/kernel/world.ts';
 import { newGroup } from '../../../engine/records/groups.ts';
@@ -7,6 +6,9 @@ import { same } from '../../../../lib/same.ts';
 import { GROUP_FIELDS } from '../fields/clusters.ts';
 import { copied } from '../fields/field.ts';
 import { nodeNames } from './source.ts';
+import { policiesSet, type ScenarioResource } from '../../../domain/clusters/policies.ts';
+import { GROUP_RESILIENCY } from '../../../domain/clusters/resiliency.ts';
+import { ROLE_FIELDS } from '../../../domain/roles/settings.ts';
 
 export const DEFAULT_GROUP = newGroup({
   id: 'group:0',
@@ -16,33 +18,34 @@ export const DEFAULT_GROUP = newGroup({
   owner: null,
 });
 
-export const readGroup = (world: World, group: Group): ScenarioGroup => ({
+const UNSET = Object.fromEntries(
+  [...ROLE_FIELDS, ...Object.keys(GROUP_RESILIENCY)].map((it) => [it, undefined]),
+);
+
+export const readGroup = (world: World, group: Group) => ({
   ...copied(group, GROUP_FIELDS),
   preferredOwners: nodeNames(world, group.preferredOwners),
+  ...UNSET,
   ...group.role,
   ...group.resiliency,
 });
 
-/** Returns the settings of a group without a virtual machine, if they differ from the defaults. */
-export const readOwnGroup = (world: World, group: Group | undefined): ScenarioGroup | undefined => {
-  const settings = group && readGroup(world, group);
-  return same(settings, readGroup(world, DEFAULT_GROUP)) ? undefined : settings;
-};
-
-export type ResourceSettings = Pick<Resource, 'possibleOwners' | 'policies'>;
+export type ResourceSettings = Pick<Resource, 'possibleOwners' | 'policies' | 'isSeparatedByCluster'>;
 
 export const DEFAULT_RESOURCE: ResourceSettings = { possibleOwners: null, policies: null };
 
 export const readResource = (world: World, resource: ResourceSettings): ScenarioResource => ({
   possibleOwners: nodeNames(world, resource.possibleOwners),
-  policies: resource.policies ?? {},
+  policies:
+    policiesSet({ ...resource.policies, ...(resource.isSeparatedByCluster && { separateMonitor: false }) }) ??
+    {},
 });
 
 /** Returns the settings of a resource, unless they are those that it gets from `like`. */
 export const readOwnResource = (
   world: World,
   resource: ResourceSettings | undefined,
-  like = DEFAULT_RESOURCE,
+  like: ResourceSettings,
 ): ScenarioResource | undefined => {
   const settings = resource && readResource(world, resource);
   return same(settings, readResource(world, like)) ? undefined : settings;

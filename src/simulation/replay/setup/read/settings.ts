@@ -10,7 +10,7 @@ import { readCluster, readGuestCluster } from './clusters.ts';
 import { readHost, readHostGroups, readServer, readSiteLink } from './hardware.ts';
 import { readMachine } from './machines.ts';
 import { isUnfinished, primariesIn, type Primary } from './primaries.ts';
-import { readOwnGroup, readOwnResource } from './roles.ts';
+import { readOwnResource } from './roles.ts';
 import { rowsOf, type Row, type Source } from './source.ts';
 import { readArray, readLun, readStore } from './storage.ts';
 
@@ -37,17 +37,20 @@ const firstUsers = ({ luns }: World, primaries: readonly Primary[]): Map<LunId, 
 const readLuns = (source: Source, luns: readonly Lun[], primaries: readonly Primary[]) => {
   const { world, first } = source;
   const users = firstUsers(world, primaries);
-  const inUse = new Set(users.keys());
+  // Replicas on a plain LUN of a cluster are possible only after a reversal, so a file must name that owner.
+  const withReplicas = primaries.flatMap(({ vm }) => vm.replica?.machine.luns[0] ?? []);
+  const inUse = new Set(users.keys()).difference(
+    new Set(withReplicas.filter((id) => world.luns[id].kind === 'plain')),
+  );
   const [disks, firstDisks] = [world, first].map(
     ({ resources }) => new Map(Object.values(resources).map((it) => [it.lun, it])),
   );
   return rowsOf(luns, (lun) => {
     const user = lun.kind === 'plain' ? users.get(lun.id) : undefined;
-    const disk = lun.witness ? undefined : (user?.isFailedOver ? firstDisks : disks).get(lun.id);
+    const disk = (user?.isFailedOver ? firstDisks : disks).get(lun.id);
     return {
       ...readLun(source, lun, inUse),
-      diskResource: readOwnResource(world, disk, user?.resource),
-      volumeGroup: readOwnGroup(world, lun.kind === 'csv' ? disk && world.groups[disk.group] : undefined),
+      diskResource: user && readOwnResource(world, disk, user.resource),
     };
   });
 };

@@ -1,5 +1,5 @@
 /** Reads the settings of arrays and LUNs. The LUNs of an array that failed over are back on their first array. */
-import type { ArrayId, LunId } from '../../../domain/ids.ts';
+import type { ArrayId, ClusterId, HostId, LunId } from '../../../domain/ids.ts';
 import type { Lun, StorageArray } from '../../../domain/records/hardware.ts';
 import { isAwayFromHome } from '../../../domain/array-replication/replication.ts';
 import type { ScenarioArray, ScenarioLun } from '../../../domain/scenario.ts';
@@ -7,12 +7,23 @@ import { ownerName, ownerOfLun } from '../../../engine/cluster/storage/presentat
 import type { World } from '../../../engine/kernel/world.ts';
 import { copied } from '../fields/field.ts';
 import { ARRAY_FIELDS, LUN_FIELDS, POOL_FIELDS, REPLICATION_FIELDS } from '../fields/storage.ts';
-import { nameIn, recordIn, type Row, type Source } from './source.ts';
 import { scenarioStoreOf, type BackupStore } from '../../../domain/backup/stores.ts';
 import { siteOfStore } from '../../../engine/hardware/stores.ts';
+import { hostsOfCluster, nameIn, recordIn, unless, type Row, type Source } from './source.ts';
+import { worksInSites } from '../../../domain/sites/new-site.ts';
+import { isApart } from '../../../domain/sites/reach.ts';
 
-const isAway = ({ sites }: World, { replication, site }: StorageArray): boolean =>
-  replication !== null && isAwayFromHome(replication, site && sites[site].failover);
+/** Whether the LUNs of an array return to its partner. They stay if their clusters have no node left in that site. */
+const isAway = (world: World, { replication, site, luns }: StorageArray): boolean => {
+  if (replication === null || !isAwayFromHome(replication, site && world.sites[site].failover)) return false;
+  const home = world.arrays[replication.to].site;
+  const hasNodeAtHome = (cluster: ClusterId) =>
+    hostsOfCluster(world, cluster).some((host) => world.hosts[host].site === home);
+  const clusters = new Set(
+    luns.flatMap((lun) => (replication.skipped.includes(lun) ? [] : (world.luns[lun].cluster ?? []))),
+  );
+  return clusters.size === 0 || clusters.values().some(hasNodeAtHome);
+};
 
 /** Returns the array that a LUN is on when no site has failed over. */
 export const homeArrayOf = (world: World, { id, array, witness }: Lun): ArrayId => {
@@ -43,22 +54,37 @@ export const readArray = (source: Source, array: StorageArray, luns: readonly Lu
   const { world, first } = source;
   const { id, site, pool } = array;
   return {
-    ...copied(array, ARRAY_FIELDS),
+    // The size and the speed of a pool follow from its working drives.
+    ...(pool ? { name: array.name } : copied(array, ARRAY_FIELDS)),
     site: nameIn(world.sites, site),
     // Only a fault changes this.
     persistentReservations: recordIn(first.arrays, id)?.persistentReservations ?? true,
     replication: readReplication(source, id, luns),
-    pool: pool && { ...copied(pool, POOL_FIELDS), cluster: world.clusters[pool.cluster].name },
+    pool: pool && {
+      ...copied(pool, POOL_FIELDS),
+      cluster: world.clusters[pool.cluster].name,
+      formerServers: unless(world.clusters[pool.cluster].nodes.length, pool.servers.length),
+    },
   };
 };
 
 /** A LUN with the name of its array, because a scenario nests them. */
 export type FlatLun = ScenarioLun & { array: string };
 
-const presentedTo = (world: World, { id, inPool, kind, witness, virtualCenter }: Lun): string | undefined => {
+const presentedTo = (world: World, { id, inPool, kind, virtualCenter }: Lun): string | undefined => {
   if (kind === 'vmfs') return virtualCenter ?? undefined;
-  const owner = inPool || witness ? null : ownerOfLun(world, id);
+  const owner = inPool ? null : ownerOfLun(world, id);
   return owner ? ownerName(world, owner) : undefined;
+};
+
+/** A file must say expressly that nodes cannot reach a LUN that all of them need, or that none reaches a LUN. */
+const isOutOfReach = (world: World, lun: Lun, array: StorageArray): boolean => {
+  if (lun.cluster === null || array.site === null) return false;
+  const isFar = (host: HostId) => isApart(world.hosts[host], array);
+  const hosts = hostsOfCluster(world, lun.cluster);
+  return lun.witness || !worksInSites(lun.kind, world.clusters[lun.cluster].os)
+    ? hosts.some(isFar)
+    : hosts.every(isFar);
 };
 
 /** `inUse`: the LUNs whose owner follows from the virtual machines on them. */
@@ -73,7 +99,10 @@ export const readLun = ({ world, first }: Source, lun: Lun, inUse: ReadonlySet<L
     controller: array.controllers === 1 ? undefined : controller,
     mountedUnder: nameIn(world.luns, lun.mountedUnder),
     inPool: inPool && { resiliency: inPool.resiliency },
-    presentedTo: inUse.has(id) ? undefined : presentedTo(world, lun),
+    presentedTo:
+      (inUse.has(id) || lun.witness) && !isOutOfReach(world, lun, array)
+        ? undefined
+        : presentedTo(world, lun),
     prepared: diskNumber && { stage: blank ?? 'formatted', diskNumber, volumeNumber },
   };
 };

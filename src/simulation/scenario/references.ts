@@ -58,17 +58,13 @@ const inVolumes = ({ arrays }: Scenario, changed: Changed): void =>
     changed,
   );
 
-/** The groups and resources that have their own lists of owners. */
-const inOwnSettings = ({ arrays, vms, clusters }: Scenario, changed: Changed): void => {
+/** The resources that have their own possible owners. */
+const inOwnSettings = ({ arrays, vms }: Scenario, changed: Changed): void => {
   const settings = [
-    ...arrays.flatMap(({ luns }) => luns.flatMap((it) => [it.diskResource, it.volumeGroup])),
+    ...arrays.flatMap(({ luns }) => luns.map((it) => it.diskResource)),
     ...vms.map((it) => it.configurationResource),
-    ...clusters.flatMap(({ coreGroups, coreResources }) => [
-      ...Object.values({ ...coreGroups }),
-      ...Object.values({ ...coreResources }),
-    ]),
   ];
-  for (const it of settings) if (it) follow(it, ['preferredOwners', 'possibleOwners'], changed);
+  for (const it of settings) if (it) follow(it, ['possibleOwners'], changed);
 };
 
 const inShares = ({ clusters, sites }: Scenario, changed: Changed): void => {

@@ -15,6 +15,8 @@ import { toFile } from '../../simulation/scenario/to-file.ts';
 import { setupProblems, setupRoundTrip } from '../random-runs/setup-properties.ts';
 import { sampleSize } from '../sample-size.ts';
 import { productDatacenter } from './product-datacenters.ts';
+import type { Fault } from '../../simulation/domain/faults.ts';
+import { playDisasterOn } from '../../simulation/engine/answers/recovery/play-disaster.ts';
 
 const SAMPLES = readdirSync(new URL('../../../public/datacenters/', import.meta.url)).map((it) =>
   it.replace('.json', ''),
@@ -141,6 +143,16 @@ describe('given a replica that has taken over', () => {
     const { on, replica } = vms.find(({ name }) => name === vm.name)!;
     expect([clusterOf(on), replica!.to]).toEqual([vm.replica!.to, clusterOf(vm.on)]);
   });
+});
+
+it.each<Fault>([
+  { kind: 'siteDestroyed', site: 'site:1' },
+  { kind: 'arrayDestroyed', array: 'array:1' },
+  { kind: 'ransomwareAttack' } as Fault,
+])('given the wholesaler, when it has recovered from $kind, then its setup is the file', (fault) => {
+  const file = productDatacenter('wholesaler');
+  const played = playDisasterOn(createEngine(file).world, fault);
+  expect('world' in played ? setupOf(played.world, file) : played).toBe(file);
 });
 
 it('given bare hosts, when they are set up step by step, then each step survives in the setup', () => {

@@ -74,6 +74,18 @@ const CHOICES: readonly Partial<Money>[] = [
   { standardToday: PROHIBITIVE, managementStandardToday: PROHIBITIVE },
 ];
 
+const known = new WeakMap<Money, Money[]>();
+
+/** Returns the figures with each of `CHOICES`. They are cached, because copying them takes longer than to price a bill. */
+const choicesOf = (money: Money): Money[] =>
+  known.get(money) ??
+  known
+    .set(
+      money,
+      CHOICES.map((choice) => ({ ...money, ...choice })),
+    )
+    .get(money)!;
+
 type Needs = Record<'needed' | 'had', readonly HostPool[]>;
 
 /**
@@ -83,19 +95,18 @@ type Needs = Record<'needed' | 'had', readonly HostPool[]>;
 const licensesToBuy = (product: Product, { needed, had }: Needs, money: Money): CoreLicense[] => {
   const of = (pools: readonly HostPool[], prices: Money) =>
     pools.flatMap((pool) => licensesOf(asLicensed(pool), prices)[product]);
-  const owned = of(had, { ...money, ...PERPETUAL }).map((it) => ({ ...it, cores: -it.cores }));
+  const choices = choicesOf(money);
+  const perpetual = choices[CHOICES.indexOf(PERPETUAL)];
+  const owned = of(had, perpetual).map((it) => ({ ...it, cores: -it.cores }));
   const priceOf = (all: CoreLicense[]) => sumOf(all, (it) => it.cores * packPrice(product, it, money));
   const [running, waiting] = [true, false].map((runs) => {
     const own = (hasEditionForAll: boolean) =>
       needed.flatMap((it) => (it.workloads.length > 0 === runs ? { ...it, hasEditionForAll } : []));
-    return [
-      ...CHOICES.map((choice) => of(own(false), { ...money, ...choice })),
-      of(own(true), { ...money, ...PERPETUAL }),
-    ];
+    return [...choices.map((prices) => of(own(false), prices)), of(own(true), perpetual)];
   });
   return running
     .flatMap((first) => waiting.map((second) => summed([...first, ...second, ...owned])))
-    .sort((a, b) => priceOf(a) - priceOf(b))[0];
+    .reduce((cheapest, it) => (priceOf(it) < priceOf(cheapest) ? it : cheapest));
 };
 
 const EARLY_EDITIONS = ['Standard', 'Enterprise', 'Datacenter'] as const;

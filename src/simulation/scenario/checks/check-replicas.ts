@@ -12,15 +12,20 @@ export const checkReplicas = (
   report: ReportProblem,
 ): void => {
   const ends = new Map<string, End>([...hosts, ...clusters].map((it) => [it.name, it]));
-  const endOf = (host: string): End | undefined =>
-    clusters.find(({ nodes }) => nodes.includes(host)) ?? ends.get(host);
+  const clusterOf = new Map(
+    clusters.toReversed().flatMap((it) => it.nodes.map((node) => [node, it] as const)),
+  );
+  const endOf = (host: string): End | undefined => clusterOf.get(host) ?? ends.get(host);
   const luns = new Map(arrays.flatMap((it) => it.luns).map((it) => [it.name, it]));
   const siteOf = new Map(arrays.flatMap((array) => array.luns.map(({ name }) => [name, array.site])));
   const isOutOfReach = (lun: string, end: End): boolean =>
     'nodes' in end && !hosts.some(({ name, site }) => site === siteOf.get(lun) && end.nodes.includes(name));
+  const usersOf = new Map<string, Set<End | undefined>>();
+  for (const vm of vms)
+    for (const lun of vm.luns) usersOf.set(lun, (usersOf.get(lun) ?? new Set()).add(endOf(vm.on)));
   const checkLun = (lun: string, end: End, path: FieldPath): void => {
     if (!checkKnown(lun, luns, 'LUN', path, report)) return;
-    if (vms.some((vm) => vm.luns.includes(lun) && endOf(vm.on) !== end))
+    if ([...(usersOf.get(lun) ?? [])].some((user) => user !== end))
       report(path, `${lun} has virtual machines that are not on ${end.name}.`, 'Name another LUN.');
     else if ('nodes' in end !== (luns.get(lun)!.kind === 'csv') && luns.get(lun)!.presentedTo !== end.name)
       report(

@@ -37,9 +37,11 @@ export const logNow = (world: ReadWorld, replica: ReadReplica): ReplicaLog =>
  * Applies `fields` and returns the editable record, with its logs advanced to now. `update.ts` reevaluates it in the
  * same instant.
  */
-export const editReplica = (ctx: Ctx, id: VmId, fields: Partial<Replica> = {}): Replica => {
+export const editReplica = (ctx: Ctx, id: VmId, fields?: Partial<Replica>): Replica => {
   const replica = ctx.edit('vms', id).replica!;
-  return Object.assign(replica, { log: logNow(ctx.world, replica), lookAt: ctx.world.now }, fields);
+  if (replica.log.at < ctx.world.now) replica.log = logNow(ctx.world, replica);
+  replica.lookAt = ctx.world.now;
+  return fields ? Object.assign(replica, fields) : replica;
 };
 
 export const changeLog = (ctx: Ctx, id: VmId, fields: Partial<ReplicaLog>): void => {

@@ -60,6 +60,11 @@ const commands = {
     does: 'Prints which failures a datacenter does not survive. Exits with 1 if one host is enough.',
     start: runHeadless,
   },
+  continuity: {
+    takes: 'FILE [--format text|ndjson] [--seed TEXT] [--set path=value …]',
+    does: 'Prints how long each service is down after each disaster. Exits with 1 if a target is missed.',
+    start: runHeadless,
+  },
   recommend: {
     takes:
       'FILE [--targets basic|standard|critical] [--keep storage,platform|nothing] [--workers N] [--format text|ndjson] [--set path=value …]',

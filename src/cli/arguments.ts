@@ -16,6 +16,7 @@ const COMMANDS = [
   'diagnose',
   'years',
   'weak-points',
+  'continuity',
   'recommend',
   'story',
   'drill',
@@ -61,6 +62,7 @@ diagnose prints why virtual machines are down at the end of a run, and the recov
 years FILE [--years 1000] [--workers N] prints availability and cost per service over years of ordinary failures.
 import FILE… [--out FILE] [--table N.KEY=VALUE] [--answer KEY=VALUE] turns inventory files into a datacenter file.
 weak-points FILE [--singles] [--workers N] prints which failures a datacenter does not survive, and what would help.
+continuity FILE prints how long each service is down after a failed host, a destroyed array, a fire and ransomware, and what to buy first.
 recommend FILE… [--targets basic|standard|critical] [--keep storage,platform|nothing] [--answer KEY=VALUE] [--workers N] prints the cheapest design that meets the targets, for a datacenter or for inventory files.
 shell FILE [--command TEXT] [--on NODE] [--anyway] runs PowerShell commands on a datacenter, or a script from standard input.
 story FILE plays a story and checks it; --seed and --set change its datacenter.
@@ -69,7 +71,7 @@ drill FILE plays the solution of a drill and doing nothing, and prints both scor
 export type ParsedArguments = { ok: true; value: RunArguments } | { ok: false; reason: string };
 
 const COMMAND_AND_FILE_REQUIRED =
-  'A command and a file are required: run FILE, resume FILE, validate FILE, diagnose FILE, years FILE, import FILE, weak-points FILE, recommend FILE, shell FILE, story FILE or drill FILE.';
+  'A command and a file are required: run FILE, resume FILE, validate FILE, diagnose FILE, years FILE, import FILE, weak-points FILE, continuity FILE, recommend FILE, shell FILE, story FILE or drill FILE.';
 
 type Requirements = Pick<RunArguments, 'targets' | 'keep'>;
 

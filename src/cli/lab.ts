@@ -40,7 +40,9 @@ export const readRunInput = (args: RunArguments, environment: CliEnvironment): R
       `${args.file} is not a saved datacenter. To run a datacenter file, use run instead of resume.`,
     );
   if (
-    !['resume', 'diagnose', 'years', 'weak-points', 'recommend', 'shell'].includes(args.command) &&
+    !['resume', 'diagnose', 'years', 'weak-points', 'continuity', 'recommend', 'shell'].includes(
+      args.command,
+    ) &&
     saved !== null
   )
     throw new BadInput(`${args.file} is a saved datacenter. To continue it, use resume.`);

@@ -72,6 +72,7 @@ const REJECTIONS: Record<Command, readonly Rejection[]> = {
   diagnose: OF_OTHER_COMMANDS,
   years: [noEndTime('Years are counted with --years.'), ...OF_RECOMMEND, ...OF_RISKS, ...OF_SHELL],
   'weak-points': [...OF_RECOMMEND, NO_DURATION, ...OF_SHELL],
+  continuity: [NO_DURATION, ...OF_OTHER_COMMANDS],
   recommend: [NO_DURATION, ...OF_RISKS, ...OF_SHELL],
   story: [...OF_OTHER_COMMANDS, noEndTime('A story ends with its last beat.')],
   drill: [...OF_OTHER_COMMANDS, noEndTime('A drill is played to its end, several times.')],

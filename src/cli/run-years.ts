@@ -42,7 +42,7 @@ const jobOf = (args: RunArguments, environment: CliEnvironment): YearsJob => {
   return { state: storedForm(world), years, seed: args.seed ?? undefined };
 };
 
-const tableLines = (rows: readonly string[][]): string[] => {
+export const tableLines = (rows: readonly string[][]): string[] => {
   const widths = rows[0].map((_, column) => Math.max(...rows.map((row) => row[column].length)));
   return rows.map((row) =>
     row

@@ -24,7 +24,7 @@ const runCommand = async (
   progress: ReportProgress,
 ): Promise<number> => {
   const read = readArguments(args);
-  const givesVerdict = read.ok && read.value.command === 'weak-points';
+  const givesVerdict = read.ok && ['weak-points', 'continuity'].includes(read.value.command);
   // A program that reads the output, such as `head`, may close the pipe early. A verdict must still be reached.
   process.stdout.on('error', ({ code }: NodeJS.ErrnoException) => {
     if (code !== 'EPIPE') process.exit(givesVerdict ? NO_ANSWER : 1);
@@ -55,6 +55,8 @@ const runCommand = async (
     return import('./run-shell.ts').then(({ runShell }) => runShell(read.value, environment, readInput));
   if (read.ok && read.value.command === 'recommend')
     return (await import('./run-recommend.ts')).runRecommend(read.value, environment);
+  if (read.ok && read.value.command === 'continuity')
+    return (await import('./run-continuity.ts')).runContinuity(read.value, environment);
   if (!read.ok || !['years', 'weak-points'].includes(read.value.command))
     return (await import('./lab.ts')).lab(args, environment);
   // These commands run in worker threads, so the main thread can react to Ctrl+C.

@@ -19,6 +19,8 @@ export type ServiceRow = {
   allowed: Record<FailureKind, Allowed>;
   targetsFrom: 'own' | 'cost' | 'none';
   costPerHour: number;
+  /** It stands for the machines that belong to no service. */
+  isPlaceholder?: boolean;
 };
 
 /** What a service waits for longest. */
@@ -150,6 +152,8 @@ export type Continuity = {
   purchases: Purchase[];
   /** At most five, those that move the results most first. Empty until all columns are played. */
   assumptions: Assumption[];
+  /** What the table of an import cannot show, in sentences. */
+  caveats: string[];
   isComplete: boolean;
 };
 

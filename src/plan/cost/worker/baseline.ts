@@ -60,7 +60,7 @@ export type Baseline = {
 export const rowName = (cluster: string): string => cluster || 'Single hosts';
 
 /** The machines that have a file on the disks of their host, although the import simulates them on an array. */
-export const onLocalDisks = (imported: ImportFindings | undefined): Set<string> =>
+export const onLocalDisks = (imported: Pick<ImportFindings, 'evidence'> | undefined): Set<string> =>
   new Set(
     imported?.evidence.flatMap(({ topic, vms = [] }) =>
       topic === 'local-only' || topic === 'local-disk' ? vms : [],

@@ -7,6 +7,7 @@ const FIGURE_OF = {
   replaceArray: ['arrayReplaceHours', HOUR],
   replaceLocalDisks: ['localDisksMinutes', MINUTE],
   replaceSite: ['siteDestroyedMinutes', MINUTE],
+  repairHost: ['serverStopsMinutes', MINUTE],
   decideForSite: ['siteDecisionMinutes', MINUTE],
   decideForHost: ['standbyMinutes', MINUTE],
   firstRestore: ['firstRestoreHours', HOUR],

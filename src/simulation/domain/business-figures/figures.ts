@@ -149,6 +149,10 @@ export const FIGURES: Record<FigureName, FigureInfo> = {
     networkPort: price('Network or storage port, beyond two in a host', 100, 250),
     networkSwitch: price('Switch for an additional network', 450, 2_000),
     controllerPercent: percent('Second controller, as a share of the array’s price', 25),
+    nas: price('NAS for backups, up to 40 TB', 2_500),
+    immutableServer: price('Immutable backup server, up to 80 TB', 5_000),
+    removableDisk: price('Removable disk for backups, up to 20 TB', 300),
+    cloudStorage: price('Cloud storage that can be locked, per TB and month', 6),
   }),
   ...inGroup(
     'Licenses',

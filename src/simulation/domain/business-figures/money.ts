@@ -96,6 +96,10 @@ export type Figures = {
   networkPort: number;
   networkSwitch: number;
   controllerPercent: number;
+  nas: number;
+  immutableServer: number;
+  removableDisk: number;
+  cloudStorage: number;
   supportPercent: number;
   nextDaySupportPercent: number;
   siteDestroyedPerYear: number;

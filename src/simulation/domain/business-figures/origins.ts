@@ -13,9 +13,18 @@ const HARDWARE = 'Our estimate for 2025; quotes vary by 40 % or more';
 const VMWARE = 'May be off by a third or more: license advisers, 2025';
 const WINDOWS = quoted('Microsoft’s price list, 2025');
 
+/** A datacenter of any age would buy these today. */
+const BACKUPS = {
+  nas: HARDWARE,
+  immutableServer: HARDWARE,
+  removableDisk: HARDWARE,
+  cloudStorage: quoted('Backblaze B2’s list price'),
+};
+
 /** Unlisted figures are our own assumptions. */
 const ORIGINS: Record<PriceYear, Partial<Record<FigureName, string>>> = {
   2008: {
+    ...BACKUPS,
     hourOfWork: read('US labor statistics (BLS), 2008'),
     windowsEnterprise: read('Mark Minasi’s newsletter, December 2007'),
     windowsDatacenter: read('Wikibon, price of 2008 R2'),
@@ -27,6 +36,7 @@ const ORIGINS: Record<PriceYear, Partial<Record<FigureName, string>>> = {
     vmsPerAdministrator: STAFFING,
   },
   2025: {
+    ...BACKUPS,
     hourOfWork: 'Rough US estimate. Enter your own',
     serverToday: HARDWARE,
     hostToday: HARDWARE,

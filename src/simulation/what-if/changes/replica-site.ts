@@ -119,6 +119,45 @@ const memoryFor = (own: readonly Primary[]): number => {
   return TYPICAL_MEMORY_GB.map((gb) => 1_024 * gb).find((mb) => mb >= neededMB) ?? inSteps(neededMB);
 };
 
+const disksIn = ({ assumptions }: Scenario) => ({
+  array: STORAGE.flashFibreChannel.array,
+  spaceOf: assumptions ? importedMB : designedMB,
+});
+
+/**
+ * Gives an existing single host replicas, with the memory and the disks for them. It takes the `wanted` machines in
+ * their order, as far as its processors carry them. Returns what was added.
+ */
+export const replicateToHost = (scenario: Scenario, host: ScenarioHost, wanted: readonly string[]) => {
+  const own = scenario.vms
+    .filter(({ on, replica }) => on === host.name || replica?.to === host.name)
+    .map((vm) => ({ vm, host, os: host.os, ramMB: vm.state === 'running' ? plannedMB(vm) : 0 }));
+  const others = primariesIn(scenario).filter((it) => it.host !== host && it.os === host.os);
+  const byName = new Map(others.map((it) => [it.vm.name, it]));
+  const maxMB = Math.max(host.ramMB, 1_024 * hardwareOffersFor(host.os!).memoryGB.at(-1)!);
+  const taken: Primary[] = [];
+  for (const next of wanted.flatMap((name) => byName.get(name) ?? [])) {
+    const all = [...own, ...taken, next];
+    if (cpusFor(all, host) <= host.logicalCpus && memoryFor(all) <= maxMB) taken.push(next);
+  }
+  const vms = taken.map(({ vm }) => vm);
+  if (vms.length === 0) return null;
+  const memoryMB = Math.max(0, memoryFor([...own, ...taken]) - host.ramMB);
+  const { replicaServer } = host;
+  const present = own.find(({ vm }) => vm.replica?.to === host.name)?.vm.replica;
+  host.ramMB += memoryMB;
+  addReplicaHost(scenario, host, vms, disksIn(scenario));
+  // The present replicas stay on their volume, and the new ones follow their schedule.
+  if (replicaServer) host.replicaServer = { ...host.replicaServer!, ...replicaServer };
+  if (present)
+    for (const { replica } of vms)
+      Object.assign(replica!, {
+        frequencySeconds: present.frequencySeconds,
+        recoveryPoints: present.recoveryPoints,
+      });
+  return { vms, memoryMB, diskMB: disksIn(scenario).spaceOf(vms) };
+};
+
 export const replicaSite: ScenarioEdit<Scenario> = (scenario, _, { original }) => {
   const all = primariesIn(scenario);
   if (all.length === 0)
@@ -129,11 +168,6 @@ export const replicaSite: ScenarioEdit<Scenario> = (scenario, _, { original }) =
     { site: 'Replica site', directory: 'DC-REPLICA' },
   );
   const shares = sharesOf(all, Boolean(scenario.customers) || original.hosts.length > scenario.hosts.length);
-  const disks = {
-    array: STORAGE.flashFibreChannel.array,
-    spaceOf: scenario.assumptions ? importedMB : designedMB,
-  };
-
   for (const { like, own } of shares) {
     // A load that follows the customers can outgrow what the file says.
     const logicalCpus = scenario.customers ? like.host.logicalCpus : processorsFor(own, like.host);
@@ -165,7 +199,7 @@ export const replicaSite: ScenarioEdit<Scenario> = (scenario, _, { original }) =
       scenario,
       host,
       own.map(({ vm }) => vm),
-      disks,
+      disksIn(scenario),
     );
   }
 };

@@ -63,7 +63,7 @@ const since = (
 const PARTS = 400;
 
 /** Counts the machines that are down in each time slice. No outage of the run begins before `start`. */
-const downOf = ({ world, outages }: ReplayRun, start: SimMs): number[] => {
+export const downOf = ({ world, outages }: ReplayRun, start: SimMs): number[] => {
   const down = Array.from({ length: PARTS }, () => 0);
   const partMs = Math.max(1, world.now - start) / PARTS;
   // A virtual machine counts once per slice, however many outages it has there.

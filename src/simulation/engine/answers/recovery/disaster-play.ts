@@ -18,6 +18,8 @@ import {
   failoversFrom,
   firstStepsIn,
   forcedStartsIn,
+  unblockedAt,
+  type Schedule,
 } from './disaster-steps.ts';
 import { lastResortsIn, repairsIn } from './moves.ts';
 import { helperOf, nextPollAt } from './plays.ts';
@@ -30,20 +32,21 @@ class Administrator {
   readonly #play: Rehearsal;
   readonly #world: World;
   readonly #help: ReturnType<typeof helperOf>;
-  readonly #decidedAt: SimMs;
+  readonly #schedule: Schedule;
   #repairs: PlanAction[];
   /** What the choice of copies was last made for, and since when failovers have been tried. */
   #chosenFor = '';
   #triedSince: SimMs | null = null;
   /** When to choose copies again even if nothing has happened. */
-  looksAt = Infinity;
+  #choosesAt = Infinity;
+  #actedAt = 0;
 
-  constructor(play: Rehearsal) {
+  constructor(play: Rehearsal, schedule: Schedule) {
     const { world } = play;
     this.#play = play;
     this.#world = world;
     this.#help = helperOf(play, true);
-    this.#decidedAt = failoversFrom(world);
+    this.#schedule = schedule;
     this.#repairs = repairsIn(world).filter(({ name, args }) =>
       name === 'healFault'
         ? !isDisaster(world.faults[args.fault].fault)
@@ -51,18 +54,31 @@ class Administrator {
     );
   }
 
+  /** When to act again even if nothing has happened. Nobody waits for a repair that no machine needs. */
+  get looksAt(): SimMs {
+    const [{ beginsAt, repairedAt }, actedAt] = [this.#schedule, this.#actedAt];
+    if (actedAt < beginsAt) return beginsAt;
+    return Math.min(
+      this.#choosesAt,
+      actedAt < repairedAt && this.#play.down.size > 0 ? repairedAt : Infinity,
+    );
+  }
+
   *act(): Sliced<void> {
     const [play, world] = [this.#play, this.#world];
-    this.#repairs = this.#repairs.filter((repair) => !play.take(repair));
+    this.#actedAt = world.now;
+    if (world.now < this.#schedule.beginsAt) return;
+    if (world.now >= this.#schedule.repairedAt)
+      this.#repairs = this.#repairs.filter((repair) => !play.take(repair));
     for (const step of firstStepsIn(world)) play.take(step);
     const attack = attackIn(world)?.attack;
     if (attack?.containedAt === null) return;
     // Only the end of a job or of a fault changes which machines need an order.
     const state = [attack === undefined, queueJobsIn(world).length, allOf(world.faults).length].join();
-    if (state !== this.#chosenFor || world.now >= this.looksAt)
+    if (state !== this.#chosenFor || world.now >= this.#choosesAt)
       yield* this.#chooseCopies(attack === undefined);
     this.#chosenFor = [attack === undefined, queueJobsIn(world).length, allOf(world.faults).length].join();
-    const isDecided = attack === undefined && world.now >= this.#decidedAt;
+    const isDecided = attack === undefined && world.now >= this.#schedule.decidedAt;
     const lastResortFor = isDecided ? lastResortsIn(world) : () => null;
     // The machines without files are most of those that are down, and looking at each at every poll would be quadratic.
     for (const vm of new Set(play.downWithFiles))
@@ -71,7 +87,7 @@ class Administrator {
 
   *#chooseCopies(hasDirectory: boolean): Sliced<void> {
     const [play, { now }] = [this.#play, this.#world];
-    const isDue = hasDirectory && now >= this.#decidedAt;
+    const isDue = hasDirectory && now >= this.#schedule.decidedAt;
     if (isDue) this.#triedSince ??= now;
     const isPatient = now < (this.#triedSince ?? now) + FAILOVER_PATIENCE_MS;
     const { failovers, orders, isOpen } = copyStepsIn(this.#world, isPatient);
@@ -81,14 +97,29 @@ class Administrator {
       for (const step of forcedStartsIn(this.#world)) play.take(step);
     for (const step of orders) play.take(step);
     const retries = isOpen && isPatient && (!isDone || failovers.length === 0);
-    this.looksAt = !hasDirectory ? Infinity : !isDue ? this.#decidedAt : retries ? now + RETRY_MS : Infinity;
+    this.#choosesAt = !hasDirectory
+      ? Infinity
+      : !isDue
+        ? this.#schedule.decidedAt
+        : retries
+          ? now + RETRY_MS
+          : Infinity;
   }
 }
 
-export function* recoverFromDisaster(play: Rehearsal): Sliced<void> {
+const disasterScheduleIn = (world: World): Schedule => ({
+  beginsAt: unblockedAt(world),
+  decidedAt: failoversFrom(world),
+  repairedAt: 0,
+});
+
+export function* recoverFromDisaster(
+  play: Rehearsal,
+  schedule = disasterScheduleIn(play.world),
+): Sliced<void> {
   const { world } = play;
   const from = world.now;
-  const administrator = new Administrator(play);
+  const administrator = new Administrator(play, schedule);
   for (let seenNextEventId = 0; ;) {
     if (world.nextFact !== seenNextEventId || world.now >= administrator.looksAt) {
       seenNextEventId = world.nextFact;

@@ -19,6 +19,7 @@ import { failoverFrom } from '../diagnosis/site-copies.ts';
 import { forceOf } from './moves.ts';
 import { inRebuildOrder } from './rebuild-order.ts';
 import { restoreOf } from './to-copy.ts';
+import { blockingMs } from '../../../domain/runbook/runbook.ts';
 
 type Machine = ReadWorld['vms'][string];
 
@@ -31,9 +32,37 @@ export const isInDisaster = (world: ReadWorld): boolean =>
       (vm) => vm.loss && (vm.loss.rebuild ?? (!vm.testOf && wayBackOf(world, vm).way !== 'none')),
     ));
 
-const decidedAt = ({ money, arrays }: ReadWorld, { fault, since }: ReadFault): SimMs => {
-  const isOfHost = fault.kind === 'arrayDestroyed' && isLocalDisks(arrays[fault.array]);
-  return since + recoveryTime(money, isOfHost ? 'decideForHost' : 'decideForSite');
+const blockedMs = ({ runbook }: ReadWorld, { fault, attack }: ReadFault): SimMs =>
+  blockingMs(runbook, attack ? 'ransomware' : fault.kind === 'arrayDestroyed' ? 'array' : 'site');
+
+/** Returns when the user's own blocking steps are over, which begin when a disaster is noticed; 0 without any. */
+export const unblockedAt = (world: ReadWorld): SimMs =>
+  Math.max(
+    0,
+    ...disastersIn(world)
+      .filter((it) => blockedMs(world, it) > 0)
+      .map((it) => (it.attack?.noticedAt ?? it.since) + blockedMs(world, it)),
+  );
+
+const decidedAt = (world: ReadWorld, active: ReadFault): SimMs => {
+  const { fault, since } = active;
+  const isOfHost = fault.kind === 'arrayDestroyed' && isLocalDisks(world.arrays[fault.array]);
+  return (
+    since + blockedMs(world, active) + recoveryTime(world.money, isOfHost ? 'decideForHost' : 'decideForSite')
+  );
+};
+
+/** When an administrator may begin, fail over, and repair the faults that are no disaster. */
+export type Schedule = { beginsAt: SimMs; decidedAt: SimMs; repairedAt: SimMs };
+
+/** Returns the schedule for a host that fails now. What its cluster does not restart waits for a failover or the repair. */
+export const hostScheduleIn = ({ now, money, runbook }: ReadWorld): Schedule => {
+  const beginsAt = now + blockingMs(runbook, 'host');
+  return {
+    beginsAt,
+    decidedAt: beginsAt + recoveryTime(money, 'decideForHost'),
+    repairedAt: beginsAt + recoveryTime(money, 'repairHost'),
+  };
 };
 
 /** Returns when an administrator has decided to fail over. After an attack, that took no longer than the containment. */

@@ -22,6 +22,7 @@ import { unavailableIn } from '../diagnosis/diagnose.ts';
 import { recoverFromDisaster } from './disaster-play.ts';
 import { vmsOfMember } from './rebuild-order.ts';
 import { Rehearsal } from './rehearsal.ts';
+import { hostScheduleIn } from './disaster-steps.ts';
 
 type Machine = World['vms'][string];
 type Loss = Omit<MachineOutcome, 'vm' | 'downtimeMs'>;
@@ -136,7 +137,10 @@ const applicationsAfter = ({ guestClusters }: World, failsAt: SimMs): DisasterOu
 export type DisasterOptions = { chance?: RandomSource | undefined };
 export type PlayedDisaster = { outcome: DisasterOutcome; world: World };
 
-/** Strikes at the present time of `before`, which is only read. The returned world is the copy at the end of the play. */
+/**
+ * Strikes with a disaster or a host's power loss at the present time of `before`, which is only read. The returned world
+ * is the copy at the end of the play.
+ */
 export function* playDisasterInSlices(
   before: World,
   fault: Fault,
@@ -146,7 +150,7 @@ export function* playDisasterInSlices(
   if (refusal) return refusal;
   const { now: failsAt } = before;
   const play = new Rehearsal(before, new Set(unavailableIn(before)), { chance, fault });
-  yield* recoverFromDisaster(play);
+  yield* recoverFromDisaster(play, fault.kind === 'nodePowerLoss' ? hostScheduleIn(before) : undefined);
   const { world } = play;
   const { steps, at: endsAt, down } = play.outcome();
   const backAt = play.lastReturns();

@@ -1,0 +1,104 @@
+/** The command `continuity`: each service against four failures, and what to buy first. */
+import { runToCompletion } from '../lib/slices.ts';
+import { emptyStateOf } from '../plan/continuity/model/empty.ts';
+import { headlineOf } from '../plan/continuity/model/headline.ts';
+import { cellsIn, columnsIn, isMiss } from '../plan/continuity/model/judge.ts';
+import { purchaseText } from '../plan/continuity/model/purchase-text.ts';
+import type { Cell, Continuity, ServiceRow } from '../plan/continuity/model/table.ts';
+import { allowedText, ATTACK_CAVEAT, cellText, columnTitle } from '../plan/continuity/model/text.ts';
+import { continuityOf } from '../plan/continuity/worker/table.ts';
+import type { Scenario } from '../simulation/domain/scenario.ts';
+import { setupOf } from '../simulation/replay/setup/setup-of.ts';
+import type { RunArguments } from './arguments.ts';
+import { BadInput, NO_ANSWER, type CliEnvironment } from './input.ts';
+import { readRunInput } from './lab.ts';
+import { caseStartOf } from './resume.ts';
+import { tableLines } from './run-years.ts';
+
+const setupIn = (args: RunArguments, environment: CliEnvironment): Scenario => {
+  const { scenario, past } = readRunInput(args, environment);
+  if (past === null) return scenario;
+  const { engine, notice } = caseStartOf(scenario, past);
+  if (notice) environment.err(notice);
+  return setupOf(engine.world, scenario);
+};
+
+const inOneLine = ({ time, loss }: { time: string; loss: string | null }): string =>
+  loss ? `${time}, ${loss}` : time;
+
+const markedText = (cell: Cell, row: ServiceRow): string =>
+  (isMiss(cell) ? '! ' : '') + inOneLine(cellText(cell, row));
+
+const textLines = (table: Continuity): string[] => {
+  const { headline, cause } = headlineOf(table)!;
+  const columns = columnsIn(table);
+  const rows = table.services.map((row, i) => [
+    row.name,
+    inOneLine(allowedText(row)),
+    ...columns.map(({ cells }) => markedText(cells[i], row)),
+  ]);
+  const purchases = table.purchases.map((purchase, i) => {
+    const { heading, effect, gain } = purchaseText(purchase, table);
+    return `${i + 1}. ${heading}. ${effect} ${gain}.`;
+  });
+  return [
+    headline,
+    cause,
+    '',
+    ...tableLines([['Time until back', 'Allowed', ...columns.map(columnTitle)], ...rows]),
+    '',
+    ...(purchases.length > 0 ? ['Buy in this order:', ...purchases, ''] : []),
+    'Assumptions:',
+    ...table.assumptions.map(({ label, value }) => `${label} ${value}.`),
+    '',
+    'All times are simulated. ! marks a missed target, and ~ an assumed time. Lost work is the worst case.',
+    `After ransomware: ${ATTACK_CAVEAT}`,
+    ...table.caveats,
+  ];
+};
+
+const cellJson = ({ service, failure, downtimeMs, lostWorkMs }: Cell) => ({
+  service,
+  failure,
+  downtimeMs,
+  lostWorkMs,
+});
+
+const jsonLines = (table: Continuity): string[] =>
+  [
+    ...cellsIn(table).map((cell) => ({ kind: 'cell', ...cellJson(cell) })),
+    ...table.purchases.map(({ kind: purchase, title, price, changes }) => ({
+      kind: 'purchase',
+      purchase,
+      title,
+      price,
+      currency: table.currency,
+      cells: changes.map(({ after }) => cellJson(after)),
+    })),
+    {
+      kind: 'summary',
+      ...headlineOf(table),
+      missed: cellsIn(table)
+        .filter(isMiss)
+        .map(({ service, failure }) => ({ service, failure })),
+    },
+  ].map((line) => JSON.stringify(line));
+
+const run = (args: RunArguments, environment: CliEnvironment): number => {
+  const table = runToCompletion(continuityOf({ setup: setupIn(args, environment) }));
+  const lacking = emptyStateOf(table);
+  if (lacking?.kind === 'services') throw new BadInput(`${args.file} has no services. ${lacking.sentence}`);
+  if (lacking) environment.err(lacking.sentence);
+  for (const line of (args.format === 'text' ? textLines : jsonLines)(table)) environment.out(line);
+  return cellsIn(table).some(isMiss) ? 1 : 0;
+};
+
+/** Returns the exit code. */
+export const runContinuity = (args: RunArguments, environment: CliEnvironment): number => {
+  try {
+    return run(args, environment);
+  } catch (error) {
+    environment.err((error as Error).message);
+    return error instanceof BadInput ? 2 : NO_ANSWER;
+  }
+};

@@ -1,0 +1,120 @@
+/** The copies of a datacenter as a plan lists them, and what a disaster has done to each. */
+import { formatCount, formatDuration } from '../../../lib/format/format.ts';
+import type { DisasterOutcome } from '../../../simulation/domain/backup/outcome.ts';
+import { covers, PROTECTION_LABELS, type BackupStore } from '../../../simulation/domain/backup/stores.ts';
+import type { SiteId, VmId } from '../../../simulation/domain/ids.ts';
+import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
+import { counted } from '../../../simulation/domain/text/listed.ts';
+import { HOUR, SECOND } from '../../../simulation/domain/units.ts';
+import type { World } from '../../../simulation/engine/kernel/world.ts';
+import { holdsWork } from '../../../simulation/engine/manage/recovery/way-back.ts';
+import { hostsAtLocation, serverName } from '../../../simulation/engine/manage/replica/ends.ts';
+import type { CopyFate, CopyRow } from '../model/table.ts';
+
+type Machine = World['vms'][string];
+type Fates = DisasterOutcome['copies'];
+type Copy = CopyRow & { isAmong: (fate: Fates[number]) => boolean };
+
+const placeOf = ({ sites }: World, site: SiteId | null): string =>
+  site ? sites[site].name : 'With the hosts';
+
+const machinesText = ({ vms }: World, count: number): string =>
+  count === Object.keys(vms).length ? 'All machines' : counted(count, 'machine');
+
+const scheduleText = ({ everyHours, keep }: BackupStore): string =>
+  `${everyHours === 24 ? 'daily' : `every ${formatDuration(everyHours * HOUR)}`}, ${formatCount(keep)} kept`;
+
+const storesIn = (world: World): Copy[] =>
+  Object.values(world.stores).map((store) => {
+    const { id, name, outside, site, protection, machines, assumed, lastTested } = store;
+    return {
+      key: id,
+      kind: 'store',
+      name,
+      place: `${outside ? 'Off site' : placeOf(world, site)}, ${PROTECTION_LABELS[protection].toLowerCase()}`,
+      contents: `${machines ? machinesText(world, machines.length) : 'All machines'}, ${scheduleText(store)}`,
+      isAssumed: assumed,
+      lastTested,
+      isAmong: (fate) => fate.store === id,
+    };
+  });
+
+const among = (kind: Fates[number]['kind'], machines: readonly Machine[]): Copy['isAmong'] => {
+  const ids = new Set<VmId>(machines.map(({ id }) => id));
+  return (fate) => fate.kind === kind && fate.vms.some((vm) => ids.has(vm));
+};
+
+const UNTESTED = { isAssumed: false, lastTested: null };
+
+const replicasIn = (world: World): Copy[] => {
+  const replicated = Object.values(world.vms).filter(({ replica }) => replica);
+  return Array.from(
+    Map.groupBy(replicated, ({ replica }) => serverName(world, replica!)),
+    ([server, vms]) => {
+      const seconds = Math.max(...vms.map(({ replica }) => replica!.frequencySeconds));
+      return {
+        key: `replicas ${server}`,
+        kind: 'replicas',
+        name: `Replicas on ${server}`,
+        place: placeOf(world, world.hosts[hostsAtLocation(world, vms[0].replica!)[0]].site),
+        contents: `${machinesText(world, vms.length)}, every ${formatDuration(seconds * SECOND)}`,
+        ...UNTESTED,
+        isAmong: among('recoveryPoint', vms),
+      };
+    },
+  );
+};
+
+const copiedArrayOf = ({ arrays, luns }: World, vm: Machine) => {
+  const array = arrays[luns[vm.luns[0]].array];
+  return array.replication && !array.replication.skipped.includes(vm.luns[0]) ? array : null;
+};
+
+const arrayCopiesIn = (world: World): Copy[] =>
+  [...Map.groupBy(Object.values(world.vms), (vm) => copiedArrayOf(world, vm))].flatMap(([array, vms]) => {
+    if (!array) return [];
+    const { name, site } = world.arrays[array.replication!.to];
+    return {
+      key: array.id,
+      kind: 'arrayCopy',
+      name: `Copy on ${name}`,
+      place: placeOf(world, site),
+      contents: `${machinesText(world, vms.length)}, ${array.replication!.kind}`,
+      ...UNTESTED,
+      isAmong: among('arrayCopy', vms),
+    };
+  });
+
+const copiesIn = (world: World): Copy[] => [
+  ...replicasIn(world),
+  ...arrayCopiesIn(world),
+  ...storesIn(world),
+];
+
+export const copyRowsOf = (world: World): CopyRow[] =>
+  copiesIn(world).map((copy) => {
+    const { isAmong: _, ...row } = copy;
+    return row;
+  });
+
+const FATES: Record<Fates[number]['fate'], CopyFate> = {
+  survived: 'survives',
+  destroyed: 'destroyed',
+  deleted: 'encrypted',
+  partly: 'partly',
+};
+
+/** A failure that is no disaster has no `fates`, and takes no copy. */
+export const fatesIn = (world: World, fates: Fates): Record<string, CopyFate> =>
+  Object.fromEntries(
+    copiesIn(world).map(({ key, isAmong }) => {
+      const [first = 'survives', second] = new Set(fates.filter(isAmong).map(({ fate }) => FATES[fate]));
+      return [key, second ? 'partly' : first];
+    }),
+  );
+
+export const unprotectedIn = (world: World): string[] =>
+  Object.values(world.vms)
+    .filter((vm) => isServing(vm) && holdsWork(world, vm) && !vm.replica && !copiedArrayOf(world, vm))
+    .filter((vm) => !vm.lastBackup && !Object.values(world.stores).some((store) => covers(store, vm.id)))
+    .map(({ name }) => name);

@@ -20,6 +20,7 @@ import { planRows } from './plan-rows.ts';
 import { promptRow } from './prompt-row.ts';
 import { tableOf } from './report.ts';
 import type { Row } from './row.ts';
+import { disasterRows } from './disaster-rows.ts';
 import { weakPointRows } from './weak-point-rows.ts';
 import { chromiumRows } from './chromium-rows.ts';
 
@@ -116,6 +117,7 @@ const sections: Record<string, () => Promise<Row[]>> = {
   cluster: largeClusterRows,
   placement: () => placementRows(quick),
   'weak-points': () => weakPointRows(quick),
+  disasters: disasterRows,
   chromium: () => inBrowser((browser) => chromiumRows(browser, quick)),
   app: appRows,
   ...Object.fromEntries(pageSections),

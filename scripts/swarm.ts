@@ -30,6 +30,8 @@ const { values } = parseArgs({
     replicas: { type: 'string' },
     /** Runs with a rolling upgrade, which last three times as long. Default: as for pools. */
     upgrades: { type: 'string' },
+    /** Runs with disasters: as many and as long as those with an upgrade. */
+    disasters: { type: 'string' },
     /** Histories for the sweep. */
     sweeps: { type: 'string', default: '0' },
     /** Without `--sweeps`: sweeps new histories for so many minutes of real time. */
@@ -59,6 +61,7 @@ const full = wholeNumber('full', 0);
 const pools = values.pools === undefined ? Math.floor(runs / 10) : wholeNumber('pools', 0);
 const replicas = values.replicas === undefined ? Math.floor(runs / 10) : wholeNumber('replicas', 0);
 const upgrades = values.upgrades === undefined ? Math.floor(runs / 10) : wholeNumber('upgrades', 0);
+const disasters = values.disasters === undefined ? Math.floor(runs / 10) : wholeNumber('disasters', 0);
 const sweeps = wholeNumber('sweeps', 0);
 const sweepMs = sweeps === 0 ? wholeNumber('sweep-minutes', 0) * 60_000 : 0;
 const untilMs = wholeNumber('minutes', 1) * 60_000;
@@ -80,12 +83,12 @@ const ENOUGH = 10_000;
 /** From so many histories on it is a failure when a kind of statement was never judged. */
 const ENOUGH_SWEEPS = 5_000;
 /** Small enough that the workers end together. */
-const SEEDS_A_SHARE = { small: 100, full: 4, replica: 20, pool: 100, upgrade: 20, sweep: 10 };
+const SEEDS_A_SHARE = { small: 100, full: 4, replica: 20, pool: 100, upgrade: 20, disaster: 20, sweep: 10 };
 
 type Size = Share['size'];
 
 const seedsOf = (count: number, size: Size, from = 0): string[] =>
-  count === 1 && runs + full + pools + replicas + upgrades + sweeps === 1
+  count === 1 && runs + full + pools + replicas + upgrades + disasters + sweeps === 1
     ? [values.seed]
     : Array.from(
         { length: count },
@@ -98,7 +101,7 @@ const shares = (count: number, size: Size): Share[] => {
   return Array.from({ length: Math.ceil(count / most) }, (_, i) => ({
     seeds: seeds.slice(i * most, (i + 1) * most),
     size,
-    untilMs: size === 'upgrade' ? 3 * untilMs : untilMs,
+    untilMs: size === 'upgrade' || size === 'disaster' ? 3 * untilMs : untilMs,
     heal,
     checks,
   }));
@@ -156,6 +159,7 @@ const all = [
   ...shares(pools, 'pool'),
   ...shares(replicas, 'replica'),
   ...shares(upgrades, 'upgrade'),
+  ...shares(disasters, 'disaster'),
   ...shares(runs, 'small'),
 ];
 const first = all.flatMap(({ size, seeds }) => (size === all.at(-1)!.size ? seeds : []));

@@ -101,7 +101,7 @@ export const DATA_PROTECTION_REQUESTS = {
   removeBackupStore: { path: '/backup-stores/store:1/remove', body: {}, before: withStore },
   replaceHardware: { path: '/recovery/replace-hardware', body: {}, before: destroyed },
   restoreMachines: { path: '/recovery/restore-machines', body: { vms: ['vm:2'] }, before: destroyed },
-  installAnew: { path: '/recovery/install-anew', body: { vms: ['vm:2'] }, before: destroyed },
+  installAnew: { path: '/recovery/reinstall', body: { vms: ['vm:2'] }, before: destroyed },
   containAttack: { path: '/recovery/contain-attack', body: {}, before: attacked },
   recoverDirectory: { path: '/recovery/recover-directory', body: {}, before: contained },
 };

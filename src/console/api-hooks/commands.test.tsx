@@ -294,7 +294,7 @@ const COMMANDS: { [N in CommandName]: [args: CommandArgs[N], request: string] } 
   containAttack: [{}, 'POST /recovery/contain-attack {}'],
   recoverDirectory: [{}, 'POST /recovery/recover-directory {}'],
   restoreMachines: [{ vms: ['vm:1'] }, 'POST /recovery/restore-machines {"vms":["vm:1"]}'],
-  installAnew: [{ vms: ['vm:1'] }, 'POST /recovery/install-anew {"vms":["vm:1"]}'],
+  installAnew: [{ vms: ['vm:1'] }, 'POST /recovery/reinstall {"vms":["vm:1"]}'],
   deleteLun: [{ lun: 'lun:2' }, 'POST /storage/luns/lun:2/delete {}'],
   moveVm: [
     { vm: 'vm:1', to: 'host:2', transfer: null, lun: null, newLunMB: null },

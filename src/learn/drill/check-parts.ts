@@ -65,6 +65,7 @@ const NO_MOVE: Record<LockedArea, [reason: string, next: string]> = {
   faults: ['A learner cannot inject or heal faults.', 'Offer a repair, and request it with "repair".'],
   services: ['A learner cannot change services.', HIDE_IT],
   customers: ['A learner cannot change the number of customers.', HIDE_IT],
+  stores: ['A learner cannot change backup stores.', HIDE_IT],
 };
 
 const checkInquiry = ({ evidence, of }: Inquiry, path: FieldPath, context: DrillCheckContext): void => {

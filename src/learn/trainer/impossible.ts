@@ -45,6 +45,7 @@ const FORBIDDEN_CHANGES: Record<LockedArea, string> = {
   faults: 'heals a fault at once, but a repair takes time',
   services: 'changes the services, which a drill does not allow',
   customers: 'changes the number of customers, which a drill does not allow',
+  stores: 'changes the backup stores, which a drill does not allow',
 };
 
 const ofAction = ({ scenario }: Drill, { at, name, args }: TakenAction): string | null => {

@@ -10,6 +10,7 @@ import { changed } from '../../simulation/scenario/testing/small-file.ts';
 import { runCase } from '../../simulation/replay/conditions/run-case.ts';
 import { REFUSED_OF_CLUSTERS } from './refused/clusters.ts';
 import { REFUSED_OF_DATA_PROTECTION } from './refused/data-protection.ts';
+import { REFUSED_OF_DISASTERS } from './refused/disasters.ts';
 import { REFUSED_FAULTS } from './refused/faults.ts';
 import { refusedFile } from './refused/file.ts';
 import { REFUSED_OF_INFRASTRUCTURE } from './refused/infrastructure.ts';
@@ -41,6 +42,7 @@ const REFUSED = [
   ...REFUSED_OF_STORAGE,
   ...REFUSED_OF_POOLS,
   ...REFUSED_OF_DATA_PROTECTION,
+  ...REFUSED_OF_DISASTERS,
   ...REFUSED_OF_REPLICAS,
   ...REFUSED_OF_INFRASTRUCTURE,
   ...REFUSED_SITES,

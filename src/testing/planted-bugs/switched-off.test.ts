@@ -22,6 +22,7 @@ const { exports: lab, replacing } = await withSwitches<Lab & typeof cases & type
     'simulation/engine/invariants.ts',
     'simulation/engine/load/contention.ts',
     'simulation/engine/answers/queries.ts',
+    'simulation/engine/answers/recovery/play-disaster.ts',
     'simulation/engine/testing/datacenters.ts',
     'simulation/scenario/parse.ts',
     'simulation/engine/manage/validation/report.ts',

@@ -1,5 +1,6 @@
 /** All rule switches. Each disables a rule by replacing a function, and names the scenario that must notice. */
 import { CONNECT_SWITCHES } from './switches/connect.ts';
+import { DISASTER_SWITCHES } from './switches/disasters.ts';
 import { FAILURE_SWITCHES } from './switches/failures.ts';
 import { GROUP_SWITCHES } from './switches/groups.ts';
 import { GUEST_SWITCHES } from './switches/guests.ts';
@@ -48,6 +49,7 @@ export const SWITCHED_OFF: readonly SwitchedOff[] = [
   ...STORAGE_SWITCHES,
   ...LUN_SWITCHES,
   ...DATA_PROTECTION_SWITCHES,
+  ...DISASTER_SWITCHES,
   ...CONNECT_SWITCHES,
   ...QUIET_SWITCHES,
   ...REPLICA_SWITCHES,

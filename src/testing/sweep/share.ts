@@ -1,6 +1,7 @@
 /** Runs the sweep's share of a swarm. */
 import { newResult, SHRUNK, type ShareResult } from '../random-runs/swarm-share.ts';
 import { CHECKS } from './checks.ts';
+import { disasterHistory } from './disaster-histories.ts';
 import { sweptHistory } from './histories.ts';
 import { replicaHistory } from './replica-histories.ts';
 import { shrinkHistory } from './shrunk.ts';
@@ -16,6 +17,7 @@ const isAbout = (seed: string, topic: string): boolean =>
   seed.includes(topic) || (!seed.startsWith('sample-') && diceOf(`${seed}/${topic}s`).below(20) === 0);
 
 const historyFor = (seed: string) => {
+  if (!/upgrade|replica/.test(seed) && isAbout(seed, 'disaster')) return disasterHistory(seed);
   if (!seed.includes('upgrade') && isAbout(seed, 'replica')) return replicaHistory(seed);
   return isAbout(seed, 'upgrade') ? upgradeHistory(seed) : sweptHistory(seed);
 };

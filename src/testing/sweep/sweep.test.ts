@@ -4,6 +4,7 @@ import type { CaseFile } from '../random-runs/case-file.ts';
 import { smallSamples } from '../datacenters/product-datacenters.ts';
 import { IS_THOROUGH, sampleSize } from '../sample-size.ts';
 import { CHECKS, type Check } from './checks.ts';
+import { disasterHistory } from './disaster-histories.ts';
 import { replicaHistory } from './replica-histories.ts';
 import { sweptDatacenter, sweptHistory } from './histories.ts';
 import { historyOf, shrinkHistory } from './shrunk.ts';
@@ -47,6 +48,13 @@ describe('the sweep', () => {
     'given the history %s with an upgrade, then all that the console claims is true',
     (seed) => {
       expect(sweep(upgradeHistory(seed))).toEqual([]);
+    },
+  );
+
+  it.each(Array.from({ length: sampleSize(1, 60) }, (_, i) => `sample-disaster-${i}`))(
+    'given the history %s with a disaster, then all that the console claims is true',
+    (seed) => {
+      expect(sweep(disasterHistory(seed))).toEqual([]);
     },
   );
 

@@ -23,5 +23,5 @@ export const DATA_PROTECTION_VOCABULARY = {
   containAttack: ['rewind', 'Contain the attack', 'isolate, ransomware, incident response'],
   recoverDirectory: ['rewind', 'Recover the directory', 'forest recovery, active directory, krbtgt'],
   restoreMachines: ['rewind', 'Restore lost virtual machines', 'mass restore, disaster recovery'],
-  installAnew: ['add', 'Install virtual machines anew', 'reinstall, rebuild server'],
+  installAnew: ['add', 'Reinstall virtual machines', 'reinstall, rebuild server'],
 } as const;

@@ -18,7 +18,7 @@ const ACTIONS = {
     prepareFailover plannedFailover failOverVm cancelFailover convertVm convertDisk updateVmVersion
     upgradeHost upgradeCluster`,
   loss: `storeVm deleteVm createTemplate removeDisk restoreCheckpoint restoreVm removeHighAvailability evictNode removeHost
-    removeLibraryItem deleteLun presentLun removeVmReplication deleteOtherCopy completeFailover configureMemory`,
+    removeLibraryItem deleteLun presentLun removeVmReplication deleteOtherCopy completeFailover configureMemory restoreMachines installAnew`,
   leftover: `createCheckpoint startTestFailover pauseNode evacuateNode shutDownHost stopClusterService startMaintenanceMode
     startStorageMaintenance startVolumeMaintenance liveMigrate moveGroup makeHighlyAvailable createVm cloneVm deployVm
     addDisk expandDisk createCluster suspendVmReplication`,
@@ -32,7 +32,7 @@ const ACTIONS = {
     resumeVmReplication reverseVmReplication expandReplica stopTestFailover startReplica turnOffReplica markAsReplica
     resetReplicaStatistics createHardwareProfile createGuestProfile createHostGroup renameHostGroup deleteHostGroup moveHost
     moveCluster changePowerPlan configureMoney setTargets setRunbook configurePlacement configurePro dismissTip writeNote saveNote
-    updateFunctionalLevel updateStoragePool`,
+    updateFunctionalLevel updateStoragePool replaceHardware containAttack recoverDirectory`,
 };
 
 type Fields = Record<string, unknown>;

@@ -75,6 +75,7 @@ const OBSERVABLE: Partial<Record<Kind, string>> = {
   luns: 'access usedMB mountedOn reservedBy lost unreachableFrom frozen inPool growth',
   arrays: 'down controllersOut stallUntil rebuildUntil dataLost replication pool disks capacityMB',
   flows: 'stalled done rate since',
+  stores: 'lost',
 };
 
 const changedByInjecting = (kind: FaultKind): string[] => {
@@ -165,8 +166,8 @@ describe.each(FAULT_KINDS)('given the fault %s in a drill', (kind) => {
   it('when it happens, then only what Windows can observe changes in the records', () => {
     // A cluster that loses all of its nodes stops in the same instant, which anyone can see.
     const isOfStop = (field: string) =>
-      kind === 'sitePowerLoss' &&
-      /^(clusters\.(component|down)|groups\.(owner|because)|resources\.(state|since|because))/.test(field);
+      (kind === 'sitePowerLoss' || kind === 'siteDestroyed') &&
+      /^(clusters\.(component|down)|groups\.(owner|because)|resources\.(state|since|because|wanted))/.test(field);
     expect([...new Set(changedByInjecting(kind))].filter((field) => !isOfStop(field))).toEqual([]);
   });
 

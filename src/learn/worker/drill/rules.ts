@@ -62,6 +62,7 @@ const NO_CHANGE: Record<LockedArea, LinkError> = {
   ),
   services: refusal('Services cannot be changed during a drill.', 'Leave the drill first.'),
   customers: refusal('The number of customers cannot be changed during a drill.', 'Leave the drill first.'),
+  stores: refusal('Backup stores cannot be changed during a drill.', 'Leave the drill first.'),
 };
 const NO_UNDO = refusal(
   'A drill has no Undo and no branches.',

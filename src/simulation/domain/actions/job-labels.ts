@@ -123,7 +123,7 @@ const JOB_LABELS = {
   containAttack: 'Contain attack',
   recoverDirectory: 'Recover directory',
   restoreMachines: 'Restore lost virtual machines',
-  installAnew: 'Install anew',
+  installAnew: 'Reinstall',
   installFeatures: 'Install features',
   createVirtualSwitch: 'Create virtual switch',
   startIscsiService: 'Start iSCSI service',

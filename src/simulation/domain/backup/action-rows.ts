@@ -110,7 +110,7 @@ export const BACKUP_ACTIONS = {
     on: null,
     path: 'recovery/recover-directory',
     summary:
-      'Recover directory: restores a domain controller from before the break-in and repairs it, or installs it anew',
+      'Recover directory: restores a domain controller from before the break-in and repairs it, or reinstalls it',
     tag: 'Faults',
   },
   restoreMachines: {
@@ -123,9 +123,9 @@ export const BACKUP_ACTIONS = {
   },
   installAnew: {
     on: null,
-    path: 'recovery/install-anew',
+    path: 'recovery/reinstall',
     summary:
-      'Install machines anew: only those that hold no work, such as domain controllers and terminal servers',
+      'Reinstall machines: only those that hold no work, such as domain controllers and terminal servers',
     tag: 'Virtual machines',
     fields: { vms },
   },

@@ -73,7 +73,7 @@ export type Restore = {
   at: SimMs;
   workLostMs: SimMs;
   downtimeMs: SimMs | null;
-  /** Set after a loss of its files; null: it was installed anew. */
+  /** Set after a loss of its files; null: it was reinstalled. */
   point?: RestorePoint | null | undefined;
 };
 

@@ -30,7 +30,7 @@ const stateText = (blocker: LossBlocker, context: Context): string => {
   const it = `${v.it === 'it' ? 'It' : 'They'} ${v.is}`;
   if (step === 'noWayBack') return `No copy survived, so there ${context.isPast ? 'was' : 'is'} no way back.`;
   if (step === 'copying') return `${it} being restored from ${backupText(blocker, context)}.`;
-  if (step === 'installing') return `${it} being installed anew.`;
+  if (step === 'installing') return `${it} being reinstalled.`;
   if (step === 'repairing') return `${it} kept isolated for the repair of the directory.`;
   if (step === 'store') return `${it} waiting for ${nameOf(store!)}, which ${v.cannot} be reached.`;
   if (step === 'queued') return `${it} waiting for other restores${store ? ` from ${nameOf(store)}` : ''}.`;
@@ -44,7 +44,7 @@ const stateText = (blocker: LossBlocker, context: Context): string => {
 const nextText = ({ step, way }: LossBlocker, { short }: Context): string => {
   if (step !== 'unordered') return '';
   if (way === 'restore') return `Restore ${short}.`;
-  return way === 'install' ? `Install ${short} anew.` : 'Fail over to that copy.';
+  return way === 'install' ? `Reinstall ${short}.` : 'Fail over to that copy.';
 };
 
 export const explainLoss = (blocker: LossBlocker, context: Context): Explanation => ({

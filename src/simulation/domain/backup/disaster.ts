@@ -44,10 +44,10 @@ export type FileLoss = {
   rebuild?: Rebuild | undefined;
 };
 
-/** The disks of a physical server are gone. `until`: when `job` has installed it anew. */
+/** The disks of a physical server are gone. `until`: when `job` has reinstalled it. */
 export type ServerLoss = { at: SimMs; installation?: { job: JobId; until: SimMs } | undefined };
 
-/** The machines of a job that restores from one store, or installs anew. `waiting` is in the order of the restores. */
+/** The machines of a job that restores from one store, or reinstalls. `waiting` is in the order of the restores. */
 export type RebuildQueue = {
   store: StoreId | null;
   waiting: VmId[];
@@ -125,5 +125,5 @@ const WITHOUT_WORK: ReadonlySet<AppKey> = new Set([
   'proxy',
 ]);
 
-/** Whether users keep their work on a machine with this application. Any other can be installed anew (R-2110). */
+/** Whether users keep their work on a machine with this application. Any other can be reinstalled (R-2110). */
 export const appHoldsWork = (app: AppKey): boolean => !WITHOUT_WORK.has(app);

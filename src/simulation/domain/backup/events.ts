@@ -93,14 +93,14 @@ export const backupEvents = {
   rebuildInterrupted: {
     area: 'vm',
     level: 'error',
-    text: 'the work on {vm} must begin again, because {why}',
+    text: 'the work on {vm} must begin again: {why}',
   },
   // R-2110
   installBegan: {
     area: 'vm',
     level: 'info',
-    text: '{vm} is being installed anew on {host}, which takes {time}',
+    text: '{vm} is being reinstalled on {host}, which takes {time}',
   },
   // R-2110
-  vmInstalled: { area: 'vm', level: 'info', text: '{vm} was installed anew on {lun}' },
+  vmInstalled: { area: 'vm', level: 'info', text: '{vm} was reinstalled on {lun}' },
 } as const satisfies Record<string, SimEventInfo>;

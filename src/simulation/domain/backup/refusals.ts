@@ -47,7 +47,7 @@ export const backupRefusals = {
   'store-not-reached': {
     title: 'The backup store cannot be reached',
     reason: '{host} cannot reach {store}.',
-    next: 'Repair the site or the link of {store}, or replace it.',
+    next: 'Heal the fault of the site or the link of {store}, or replace its hardware.',
   },
   'store-name-taken': {
     title: 'The name is taken',
@@ -68,7 +68,7 @@ export const backupRefusals = {
     title: 'The backup stores cannot be changed now',
     reason:
       'A change also applies to the past, so it is not possible while data is lost or encrypted, or while a backup or a restore is running.',
-    next: 'Finish the recovery, or go back to before the failure.',
+    next: 'Wait until the recovery has finished, or go back to before the failure.',
   },
   'already-destroyed': {
     title: 'Already destroyed',
@@ -78,12 +78,12 @@ export const backupRefusals = {
   'datacenter-has-sites': {
     title: 'The datacenter has sites',
     reason: 'Only a datacenter without sites is destroyed as a whole.',
-    next: 'Destroy one of its sites.',
+    next: 'Choose one of its sites to destroy.',
   },
   'disaster-needs-recovery': {
     title: 'A disaster cannot be healed',
     reason: 'No repair undoes this: {fault}.',
-    next: 'Follow the recovery plan.',
+    next: 'Use the recovery plan.',
   },
   'nothing-to-replace': {
     title: 'There is nothing to order',
@@ -108,7 +108,7 @@ export const backupRefusals = {
   'attack-not-contained': {
     title: 'The attack is not contained',
     reason: 'The intruders could encrypt whatever is restored or failed over now.',
-    next: 'Contain the attack, and wait until that job has finished.',
+    next: 'Use Contain attack, and wait until that job has finished.',
   },
   'directory-in-recovery': {
     title: 'The directory is already being recovered',
@@ -118,17 +118,17 @@ export const backupRefusals = {
   'host-destroyed': {
     title: 'The host is destroyed',
     reason: '{host} was destroyed.',
-    next: 'Order new hardware, and wait until it has arrived.',
+    next: 'Replace the destroyed hardware, and wait until that job has finished.',
   },
   'host-attacked': {
     title: 'The host must be reinstalled',
     reason: 'Ransomware stopped {host}.',
-    next: 'Contain the attack, which reinstalls it.',
+    next: 'Use Contain attack, which reinstalls it.',
   },
   'files-lost': {
     title: 'The virtual machine has no files',
     reason: 'The files of {vm} were lost in a disaster.',
-    next: 'Restore it, fail over to its replica, or install it anew.',
+    next: 'Restore it, fail over to its replica, or reinstall it.',
   },
   'files-not-lost': {
     title: 'The virtual machine has its files',
@@ -137,24 +137,24 @@ export const backupRefusals = {
   },
   'rebuild-ordered': {
     title: 'The virtual machine is already being recovered',
-    reason: 'A job is about to restore {vm} or to install it anew, or is doing so.',
+    reason: 'A job is about to restore {vm} or to reinstall it, or is doing so.',
     next: 'Wait until the job finishes, or cancel it.',
   },
   'no-surviving-backup': {
     title: 'No backup survived',
     reason: 'No store has a clean point of {vm}.',
-    next: 'Leave it out. If it holds no work, install it anew.',
+    next: 'Remove it from the list. If it holds no work, reinstall it.',
   },
   'machine-holds-work': {
     title: 'The virtual machine holds work',
     reason:
-      'A new installation of {vm} would lack its data. Only domain controllers and DNS, terminal, print and proxy servers can be installed anew.',
+      'A new installation of {vm} would lack its data. Only domain controllers and DNS, terminal, print and proxy servers can be reinstalled.',
     next: 'Restore it, if a copy survived.',
   },
   'restore-finds-room': {
     title: 'The restore chooses the LUN',
     reason: 'After a disaster, a virtual machine returns to its own LUN, or goes wherever there is room.',
-    next: 'Leave the LUN empty.',
+    next: 'Restore it without choosing a LUN.',
   },
   'no-machines-chosen': {
     title: 'No virtual machine was chosen',

@@ -209,7 +209,7 @@ export const FIGURES: Record<FigureName, FigureInfo> = {
     attackNoticedHours: hours('Hours until an attack is noticed', 4),
     containHours: hours('Hours to contain an attack and reinstall the hosts', 72),
     directoryRepairHours: hours('Hours to repair a restored directory', 8),
-    installHours: hours('Hours to install a server anew', 96),
+    installHours: hours('Hours to reinstall a server', 96),
   }),
 };
 

@@ -200,7 +200,7 @@ const textOf = (steps: readonly RecoveryStep[], textContext: Names, isAgain: boo
     case 'restoreMachines':
       return `Restore ${inOrderText(step.args.vms, textContext)} from backup`;
     case 'installAnew':
-      return `Install ${inOrderText(step.args.vms, textContext)} anew`;
+      return `Reinstall ${inOrderText(step.args.vms, textContext)}`;
     case 'restoreVm':
       return restoreText(steps, textContext);
     case 'quickMigrate':

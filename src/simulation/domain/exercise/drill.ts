@@ -162,7 +162,7 @@ export const repairAction = ({ heals, takes }: DrillRepair, at: SimMs): HealActi
 });
 
 /** The areas that a learner cannot change during a drill. */
-export type LockedArea = 'faults' | 'services' | 'customers';
+export type LockedArea = 'faults' | 'services' | 'customers' | 'stores';
 
 const FORBIDDEN = new Map<string, LockedArea>([
   ['injectFault', 'faults'],
@@ -172,6 +172,9 @@ const FORBIDDEN = new Map<string, LockedArea>([
   ['changeService', 'services'],
   ['removeService', 'services'],
   ['changeCustomers', 'customers'],
+  ['addBackupStore', 'stores'],
+  ['changeBackupStore', 'stores'],
+  ['removeBackupStore', 'stores'],
 ]);
 
 /** Returns the locked area that an action belongs to, or undefined if a learner may use it. */

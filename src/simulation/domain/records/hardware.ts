@@ -398,7 +398,7 @@ export type Server = {
   stopped: ServerRole[];
   /** When the server was added with a new site; left out if it is in the datacenter file. */
   createdAt?: SimMs;
-  /** A disaster has hit an external server. Both stay until it is restored or installed anew. */
+  /** A disaster has hit an external server. Both stay until it is restored or reinstalled. */
   damage?: Damage | undefined;
   loss?: ServerLoss | undefined;
 };

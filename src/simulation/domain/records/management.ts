@@ -52,7 +52,7 @@ export type Job = {
   /** The PRO tip that the job implements or dismisses, alone or as one step of the remedy. */
   proTipId: string | null;
   tipWork: TipWork | null;
-  /** The machines that the job has yet to restore or install anew. */
+  /** The machines that the job has yet to restore or reinstall. */
   queue?: RebuildQueue | undefined;
 };
 

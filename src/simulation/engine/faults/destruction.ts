@@ -78,7 +78,7 @@ const destroyContents = (ctx: Ctx, fault: Fault, cause: CauseId): void => {
 const isStillDestroyed = (world: ReadWorld, id: ArrayId): boolean =>
   allOf(world.faults).some(({ fault }) => destroys(fault, world.arrays[id].site, id));
 
-/** The physical servers stay down until they are restored or installed anew. */
+/** The physical servers stay down until they are restored or reinstalled. */
 const renewContents = (ctx: Ctx, fault: Fault, cause: CauseId): void => {
   const { world } = ctx;
   for (const { id } of allOf(world.hosts).filter(isIn(fault))) {

@@ -2,6 +2,7 @@
 import type { Attack } from '../../domain/backup/disaster.ts';
 import { isDisaster } from '../../domain/faults/disaster-faults.ts';
 import type { ArrayId, SiteId } from '../../domain/ids.ts';
+import type { SimMs } from '../../domain/units.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
 import { allOf } from '../kernel/small-tables.ts';
 
@@ -14,6 +15,23 @@ export const disastersIn = (world: ReadWorld): ReadFault[] =>
 /** An attack lasts until the directory is recovered. */
 export const attackIn = (world: ReadWorld): ActiveAttack | undefined =>
   allOf(world.faults).find((it): it is ActiveAttack => it.attack !== undefined);
+
+/**
+ * Returns when the work on the first of the hosts' domain controllers ends, if a disaster has taken them all; else 0. A
+ * cluster service that needs them waits until then, instead of failing every minute for days (R-2108).
+ */
+export const directoryDueAt = (world: ReadWorld): SimMs => {
+  if (!world.nextId.recovery) return 0;
+  const work = attackIn(world)?.work;
+  const times = allOf(world.servers)
+    .filter(({ roles }) => roles.includes('directory'))
+    .map(({ id, vm, loss }) => {
+      if (!(vm ? world.vms[vm].loss : loss)) return 0;
+      const own = vm ? world.vms[vm].loss!.rebuild?.work : work?.server === id ? work : loss!.installation;
+      return own?.until ?? Infinity;
+    });
+  return Math.min(...times) === Infinity ? 0 : Math.min(...times);
+};
 
 /** Whether a fault destroys what stands in a site, or else this array. */
 export const destroys = (fault: ReadFault['fault'], site: SiteId | null, array?: ArrayId): boolean =>

@@ -2,6 +2,7 @@
 import type { BACKUP_ACTIONS } from '../../domain/backup/action-rows.ts';
 import type { ScenarioStore } from '../../domain/backup/stores.ts';
 import type { Fault } from '../../domain/faults.ts';
+import type { Scenario } from '../../domain/scenario.ts';
 import type { Args } from '../../protocol/commands.ts';
 import type { Engine } from '../engine.ts';
 import type { World } from '../kernel/world.ts';
@@ -27,6 +28,28 @@ export const anyStore = (
   ...(dice.roll() < 0.6 && (sites.length > 0 ? { site: dice.pick(sites) } : { outside: false })),
   ...(dice.roll() < 0.3 && { machines: vms.filter(() => dice.roll() < 0.6) }),
 });
+
+/** A recovery that takes minutes, so that a run reaches its end. */
+const QUICK_RECOVERY = {
+  arrayReplaceHours: 0.1,
+  localDisksMinutes: 5,
+  siteDestroyedMinutes: 10,
+  siteDecisionMinutes: 2,
+  standbyMinutes: 2,
+  firstRestoreHours: 0.05,
+  attackNoticedHours: 0.02,
+  containHours: 0.1,
+  directoryRepairHours: 0.05,
+  installHours: 0.1,
+};
+
+export const withStores = (scenario: Scenario, dice: Dice): Scenario => {
+  const [sites, vms] = [scenario.sites ?? [], scenario.vms].map((all) => all.map(({ name }) => name));
+  const backupStores = Array.from({ length: dice.below(4) }, (_, i) =>
+    anyStore(dice, `Store ${i + 1}`, sites, vms),
+  );
+  return { ...scenario, backupStores, money: { ...scenario.money, ...QUICK_RECOVERY } };
+};
 
 export const anyDisaster = ({ arrays, sites }: World, dice: Dice): Fault => {
   const lot = dice.roll();
@@ -80,4 +103,12 @@ export const DISASTER_GENERATORS: Choices = {
     name: 'installAnew',
     args: { vms: someMachines(world, dice).slice(0, 1) },
   }),
+};
+
+/** Picks a disaster while there is none, and otherwise mostly an action of the recovery. */
+export const disasterStep = (engine: Engine, dice: Dice) => {
+  const hasStruck = Object.keys(engine.world.disasters).length > 0;
+  return dice.roll() < (hasStruck ? 0.02 : 0.5)
+    ? ({ name: 'injectFault', args: { fault: anyDisaster(engine.world, dice) } } as const)
+    : dice.pick(Object.values(DISASTER_GENERATORS))(engine, dice);
 };

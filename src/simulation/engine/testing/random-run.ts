@@ -10,6 +10,7 @@ import type { Wiring } from '../kernel/kernel.ts';
 import { afterHealing } from './after-healing.ts';
 import { diceOf } from './dice.ts';
 import { followsSoon, mixOf, nextWait, ACTION_GENERATORS } from './random-actions.ts';
+import { disasterStep } from './random-disasters.ts';
 import { poolActions } from './random-pools.ts';
 import { randomScenario, type Size } from './random-scenario.ts';
 import { likelyAtSites } from './random-sites.ts';
@@ -75,10 +76,12 @@ export const randomRun = (seed: string, options: RunOptions = {}): RunResult => 
     !isUpgrade ||
     dice.roll() < 0.25 ||
     (give(UPGRADE_GENERATORS.upgradeCluster(engine, dice)) && run.reach(dice.below(until)));
-  const likely = () =>
-    isUpgrade && dice.roll() < 0.4
-      ? upgradeStep(engine, dice)
-      : (likelyAtLimits(engine, dice) ?? likelyAtReplicas(engine, dice));
+  const isDisaster = options.size === 'disaster';
+  const likely = () => {
+    if (isUpgrade && dice.roll() < 0.4) return upgradeStep(engine, dice);
+    if (isDisaster && dice.roll() < 0.5) return disasterStep(engine, dice);
+    return likelyAtLimits(engine, dice) ?? likelyAtReplicas(engine, dice);
+  };
   const runActions = (): boolean => {
     for (;;) {
       const soon = journal.at(-1)?.name === 'injectFault' ? followsSoon(dice) : null;
@@ -96,7 +99,8 @@ export const randomRun = (seed: string, options: RunOptions = {}): RunResult => 
   };
   const sound =
     run.sound() && beginUpgrade() && runActions() && run.note(...goesOneWay(engine, options.wires));
-  if (sound && options.heal) afterHealing(run, give);
+  // No repair brings back what a disaster has taken.
+  if (sound && options.heal && !isDisaster) afterHealing(run, give);
   const { wrong, instants, tally } = run;
   const { now } = engine.world;
   const hash = stateHash(engine.world);

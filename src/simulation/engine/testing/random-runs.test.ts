@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { REDESIGNS } from './random-actions.ts';
-import { randomRun } from './random-run.ts';
+import { randomRun, RUN_MS } from './random-run.ts';
 import { addTally, COLUMNS, newTally, sorted } from './tally.ts';
 import { sampleSize } from '../../../testing/sample-size.ts';
 
@@ -50,6 +50,15 @@ it('given random runs on Storage Spaces Direct, then no invariant is broken', ()
   expect(results.flatMap(({ seed, wrong }) => wrong.map((text) => `${seed}: ${text}`))).toEqual([]);
   const facts = results.flatMap(({ tally }) => sorted(tally.facts).map(([kind]) => kind));
   expect(facts).toEqual(expect.arrayContaining(['poolDriveFailed', 'poolGrew', 'poolVolumeDetached']));
+});
+
+it('given random runs with disasters, then no invariant is broken', () => {
+  const results = Array.from({ length: sampleSize(8, 300) }, (_, i) =>
+    randomRun(`disaster-${i}`, { size: 'disaster', untilMs: 3 * RUN_MS }),
+  );
+  expect(results.flatMap(({ seed, wrong }) => wrong.map((text) => `${seed}: ${text}`))).toEqual([]);
+  const facts = results.flatMap(({ tally }) => sorted(tally.facts).map(([kind]) => kind));
+  expect(facts).toEqual(expect.arrayContaining(['hardwareReplaced', 'attackContained', 'backupRestored']));
 });
 
 it('given half of the servers, when a failed drive destroys the last volumes, then the pool counts its quorum without their gaps', () => {

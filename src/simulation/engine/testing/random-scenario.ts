@@ -1,4 +1,5 @@
 /** Generates a datacenter from a seed, varying the settings that affect behavior. */
+import { withStores } from './random-disasters.ts';
 import { addResiliency } from './random-resiliency.ts';
 import { OS_KEYS } from '../../domain/versions/cluster-os.ts';
 import type { Scenario } from '../../domain/scenario.ts';
@@ -23,7 +24,7 @@ const GUESTS = ['windows-2008-full', 'windows-2008-core', 'windows-2003-r2', 'sl
  * `small` has a few nodes with a few machines each. `full` has up to the maximum of nodes and over a hundred machines.
  * `pool` is small, on Storage Spaces Direct.
  */
-export type Size = 'small' | 'full' | 'pool' | 'replica' | 'upgrade';
+export type Size = 'small' | 'full' | 'pool' | 'replica' | 'upgrade' | 'disaster';
 const SIZES = { small: { nodes: 2, perNode: 1 }, full: { nodes: 13, perNode: 8 } } as const;
 
 const cluster = (seed: string, dice: Dice, size: keyof typeof SIZES): Scenario => {
@@ -312,6 +313,8 @@ export const randomScenario = (seed: string, size: Size = 'small'): Scenario => 
   const dice = diceOf(`${seed}/world`);
   if (size === 'replica') return withReplicas(seed, dice);
   if (size === 'pool') return onPool(seed, dice);
+  if (size === 'disaster')
+    return withStores(randomScenario(seed, dice.pick(['small', 'small', 'pool', 'replica'])), dice);
   if (size === 'upgrade') return upgradable(seed, dice);
   const scenario = cluster(seed, dice, size);
   const { hosts, clusters, vms } = scenario;

@@ -7,10 +7,12 @@ import type { createEngine, Engine } from '../../../simulation/engine/engine.ts'
 import { allEvents } from '../../../simulation/engine/kernel/history.ts';
 import type { contentionIn } from '../../../simulation/engine/load/contention.ts';
 import type { answer } from '../../../simulation/engine/answers/queries.ts';
+import type { playDisaster } from '../../../simulation/engine/answers/recovery/play-disaster.ts';
 import type { checkInvariants } from '../../../simulation/engine/invariants.ts';
 import type { validate } from '../../../simulation/engine/manage/validation/report.ts';
 import type { parseScenario } from '../../../simulation/scenario/parse.ts';
 import { DATA_PROTECTION_CHECKS } from './data-protection.ts';
+import { DISASTER_CHECKS } from './disasters.ts';
 import { LOAD_CHECKS } from './load.ts';
 import { always, idle, off, type SwitchedOff } from './off.ts';
 import { QUIET_CHECKS } from './quiet.ts';
@@ -25,6 +27,7 @@ export type Lab = {
   checkInvariants: typeof checkInvariants;
   datacenter: typeof datacenter;
   parseScenario: typeof parseScenario;
+  playDisaster: typeof playDisaster;
   validate: typeof validate;
 };
 
@@ -94,6 +97,7 @@ export const CHECKED_OFF: readonly Checked[] = [
   ...VALIDATION_CHECKS,
   ...LOAD_CHECKS,
   ...DATA_PROTECTION_CHECKS,
+  ...DISASTER_CHECKS,
   ...REPLICA_CHECKS,
   ...QUIET_CHECKS,
   {

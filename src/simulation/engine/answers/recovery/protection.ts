@@ -357,7 +357,8 @@ export function* withProtection(world: World, first: RecoveryPlan): Sliced<Whole
   const hasWork =
     first.steps.length + first.leftAlone.length > 0 || warnings.some(({ isIntended }) => !isIntended);
   // After a disaster, protection is the matter of the next plan.
-  const eager = first.isTried && hasWork && !isInDisaster(world) ? yield* soonest(world, first) : null;
+  const isDisaster = isInDisaster(world);
+  const eager = first.isTried && hasWork && !isDisaster ? yield* soonest(world, first) : null;
   const plan = eager?.plan ?? first;
   if (eager === null) {
     const protection = {
@@ -366,7 +367,7 @@ export function* withProtection(world: World, first: RecoveryPlan): Sliced<Whole
       left: warnings,
       unended: [],
       isPlayed: false,
-      mendedAt: plan.at,
+      mendedAt: isDisaster ? plan.backAt : plan.at,
       isNearThreshold: false,
       endsWithReplicas: false,
       disturbed: [],

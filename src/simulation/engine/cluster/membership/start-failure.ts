@@ -3,6 +3,8 @@ import { OS_NAMES, UNFIT_OS } from '../../../domain/versions/cluster-os.ts';
 import type { SimEventName } from '../../../domain/events.ts';
 import type { CauseId, ClusterId, NodeId } from '../../../domain/ids.ts';
 import { answers, needsDirectory } from '../../hardware/directory.ts';
+import { directoryDueAt } from '../../hardware/disasters.ts';
+import { MINUTE } from '../../../domain/units.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { timingOf } from '../../kernel/timing.ts';
 import { PRIORITY } from '../../kernel/priority.ts';
@@ -16,7 +18,11 @@ export const isUnfit = (world: ReadWorld, id: NodeId): boolean => world.hosts[wo
 /** Stops a cluster service that failed to start, and schedules its restart. `why` is the event that gives the reason. */
 export const failStart = (ctx: Ctx, id: NodeId, why: SimEventName, cause: CauseId): void => {
   const { host, cluster } = ctx.world.nodes[id];
-  const wait = timingOf(ctx.world).serviceRestart;
+  const dueAt = isAuthenticated(ctx, id) ? 0 : directoryDueAt(ctx.world);
+  const wait = Math.max(
+    timingOf(ctx.world).serviceRestart,
+    Math.ceil((dueAt - ctx.world.now) / MINUTE) * MINUTE,
+  );
   const data = isUnfit(ctx.world, id) ? { data: { os: otherOs(ctx.world, cluster) } } : {};
   const reasonEventId = ctx.emit(why, { node: id, cluster }, { cause, ...data });
   const eventId = ctx.emit(

@@ -50,7 +50,7 @@ const REPAIR = 'Repair the directory';
 const stepsFor = (controller: Controller | undefined): string[] => {
   if (!controller) return [REPAIR];
   const { name, point, vm } = controller;
-  if (point === null) return [`Install the directory anew on ${name}`];
+  if (point === null) return [`Reinstall the directory on ${name}`];
   return vm ? [`Restore ${name}`, REPAIR] : [`Restore ${name}, and repair the directory`];
 };
 
@@ -77,7 +77,7 @@ export const endAttack = (ctx: Ctx, cause: CauseId): void => {
   const { world } = ctx;
   const { id, work, attack } = attackIn(world)!;
   const server = work!.server && world.servers[work!.server];
-  const how = server && serverPointOf(world, server, attack.breakInAt) ? 'restored' : 'installed anew';
+  const how = server && serverPointOf(world, server, attack.breakInAt) ? 'restored' : 'reinstalled';
   const because = server && hasHardware(world, server) ? reviveServer(ctx, server.id, how, cause) : cause;
   const eventId = ctx.emit('directoryRecovered', {}, { cause: because });
   completeStep(ctx, work!.job, eventId);

@@ -1,4 +1,4 @@
-/** The actions that restore several machines, or install them anew (R-2109, R-2110). */
+/** The actions that restore several machines, or reinstall them (R-2109, R-2110). */
 import type { JobId, VmId } from '../../../domain/ids.ts';
 import { isEncrypted } from '../../../domain/machines/encryption.ts';
 import { listed } from '../../../domain/text/listed.ts';
@@ -28,7 +28,7 @@ const checkAll = (world: ReadWorld, vms: readonly VmId[], check: (vm: VmId) => C
 
 const MAX_NAMED = 3;
 
-/** Opens the job for machines that come from one store, or are all installed anew. */
+/** Opens the job for machines that come from one store, or are all reinstalled. */
 export const openQueue = (ctx: Ctx, orders: readonly RebuildOrder[]): JobId => {
   const { vms, stores } = ctx.world;
   const [{ point }] = orders;
@@ -37,10 +37,7 @@ export const openQueue = (ctx: Ctx, orders: readonly RebuildOrder[]): JobId => {
       ? listed(orders.map(({ vm }) => vms[vm].name))
       : formatQuantity(orders.length, 'virtual machine');
   const subject = point?.store ? `${who} from ${stores[point.store].name}` : who;
-  const steps = [
-    'Wait until the first machine can begin',
-    point ? `Restore ${subject}` : `Install ${who} anew`,
-  ];
+  const steps = ['Wait until the first machine can begin', point ? `Restore ${subject}` : `Reinstall ${who}`];
   const { cause, job } = accept(ctx, point ? 'restoreMachines' : 'installAnew', { subject, steps });
   fillQueue(ctx, job, orders, cause);
   return job;

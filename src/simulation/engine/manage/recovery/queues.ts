@@ -1,4 +1,4 @@
-/** The jobs that restore machines or install them anew, and what they wait for (R-2109). */
+/** The jobs that restore machines or reinstall them, and what they wait for (R-2109). */
 import type { JobKind } from '../../../domain/actions/job-labels.ts';
 import type { RebuildQueue, RestorePoint } from '../../../domain/backup/disaster.ts';
 import { recoveryTime } from '../../../domain/backup/recovery-times.ts';

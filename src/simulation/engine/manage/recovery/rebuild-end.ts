@@ -1,4 +1,4 @@
-/** A machine that was restored or installed anew gets its files, and starts (R-2109, R-2110). */
+/** A machine that was restored or reinstalled gets its files, and starts (R-2109, R-2110). */
 import { copyLossText } from '../../../domain/array-replication/loss.ts';
 import { backupLoss } from '../../../domain/backup/backup.ts';
 import type { RebuildWork } from '../../../domain/backup/disaster.ts';
@@ -141,7 +141,7 @@ export const continueRebuild: Rule<'vm'> = (ctx, { vm: id }) => {
   if (isDirectory) endAttack(ctx, eventId);
 };
 
-/** Rule: users can work with a machine that was restored or installed anew. */
+/** Rule: users can work with a machine that was restored or reinstalled. */
 export const noteAvailable: Rule<'vm'> = (ctx, { vm: id }) => {
   const { lastRestore, pastOutages, outage } = ctx.world.vms[id];
   if (outage !== null || lastRestore?.downtimeMs !== null) return;

@@ -1,4 +1,4 @@
-/** Finds a host with the memory and the space for a machine that is restored or installed anew (R-2109). */
+/** Finds a host with the memory and the space for a machine that is restored or reinstalled (R-2109). */
 import { guaranteedMB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
 import type { HostId, LunId } from '../../../domain/ids.ts';
 import { keepsDataElsewhere } from '../../../domain/machines/encryption.ts';

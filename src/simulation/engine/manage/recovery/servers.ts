@@ -42,7 +42,7 @@ export const reviveServer = (ctx: Ctx, server: ServerId, how: string, cause: Cau
 
 const install = (ctx: Ctx, { id: server, name }: Server): void => {
   const ms = recoveryTime(ctx.world.money, 'install');
-  const job = openJob(ctx, 'installAnew', { subject: name, steps: [`Install ${name} anew`] }, ctx.cause);
+  const job = openJob(ctx, 'installAnew', { subject: name, steps: [`Reinstall ${name}`] }, ctx.cause);
   ctx.edit('servers', server).loss!.installation = { job, until: ctx.world.now + ms };
   ctx.after(ms, 'recovery.serverInstalled', { server }, { class: PRIORITY.action });
 };
@@ -68,5 +68,5 @@ export const updateServers = (ctx: Ctx): void => {
 export const serverInstalled: Rule<'server'> = (ctx, { server }) => {
   const installation = ctx.world.servers[server].loss?.installation;
   if (installation?.until === ctx.world.now)
-    completeStep(ctx, installation.job, reviveServer(ctx, server, 'installed anew', ctx.cause));
+    completeStep(ctx, installation.job, reviveServer(ctx, server, 'reinstalled', ctx.cause));
 };

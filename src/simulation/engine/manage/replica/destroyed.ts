@@ -22,16 +22,15 @@ export const updateDestroyedCopy = (ctx: Ctx, vm: Replicated): void => {
 
 /**
  * Rule: the array has new disks, or a machine has failed over from such disks. A former primary that was there can only
- * become the replica, by a copy of all data.
+ * become the replica, by a copy of all data. After a disaster, a first copy begins only now.
  */
 export const arrayEmptied: Rule = (ctx, { array, vm: only }) => {
   const { world, cause } = ctx;
   for (const vm of (only ? [world.vms[only]] : Object.values(world.vms)).filter(isReplicated)) {
-    if (
-      !isUnawareOfFailover(vm.replica) ||
-      (array && vm.replica.machine.luns.every((lun) => world.luns[lun].array !== array))
-    )
-      continue;
+    if (array && vm.replica.machine.luns.every((lun) => world.luns[lun].array !== array)) continue;
+    if (array && world.nextId.recovery && vm.replica.stage === 'copying' && !vm.replica.firstCopy)
+      startSendingDisks(ctx, vm.id, replicatedDataMB(world, vm));
+    if (!isUnawareOfFailover(vm.replica)) continue;
     editReplica(ctx, vm.id, { stage: 'marked', pointsFrom: world.now + 1 }).former!.restarts = false;
     changeLog(ctx, vm.id, { resyncMB: replicatedDataMB(world, vm) });
     emitReplicaEvent(ctx, vm.id, 'replicaChanged', {

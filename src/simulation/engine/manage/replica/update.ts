@@ -176,7 +176,7 @@ export const updateReplicas: Rule = (ctx) => {
 const SPOILS_LOGS: Partial<Record<SimEventName, string>> = {
   checkpointRestored: 'a checkpoint was restored',
   backupRestored: 'a backup was restored',
-  vmInstalled: 'it was installed anew',
+  vmInstalled: 'it was reinstalled',
   vmPausedCritical: 'its log could not be written',
 };
 

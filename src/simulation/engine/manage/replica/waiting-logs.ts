@@ -25,8 +25,13 @@ const isLogging = ({ stage }: ReadReplica): boolean =>
 const keepsLogs = (replica: ReadReplica): boolean =>
   ['waiting', 'failedOver', 'completed'].includes(replica.stage) && !isRemovedAt(replica, 'primary');
 
+/** A new first copy begins only when the replica has storage again, so no logs are kept until then (R-2103). */
+const lacksStorage = (world: ReadWorld, { machine }: ReadReplica): boolean =>
+  machine.luns.some((lun) => world.arrays[world.luns[lun].array].damage);
+
 const isBehind = (world: ReadWorld, replica: ReadReplica): boolean =>
   isLogging(replica) &&
+  !lacksStorage(world, replica) &&
   replicaStatusOf(replica, clockIn(world)).trouble !== null &&
   !keepsUp(replica, clockIn(world));
 

@@ -268,14 +268,32 @@ const ROWS: Record<FaultKind, Row> = {
   checkpointLeft: { fault: { vm: 'vm:1' }, in: 'replica', finds: [] },
   liveMigrationRefused: { fault: { ...one, cause: 'port' }, finds: [] },
   dataEncrypted: { fault: { vm: 'vm:2' }, finds: [] },
-  arrayDestroyed: { fault: { array: 'array:1' }, finds: [] },
+  arrayDestroyed: {
+    fault: { array: 'array:1' },
+    finds: [
+      'Failed List All Disks: No node can see Volume1, Volume2 and Spare.',
+      'Failed Validate Disk Arbitration: R2NODE01, R2NODE02 and R2NODE03 cannot reserve Spare.',
+      'Warning Validate Volume Consistency: I/O from R2NODE01, R2NODE02 and R2NODE03 to Volume1 is paused.',
+      'Warning Validate Volume Consistency: I/O from R2NODE01, R2NODE02 and R2NODE03 to Volume2 is paused.',
+    ],
+  },
   siteDestroyed: {
     fault: { site: 'site:2' },
     in: 'two sites',
     finds: ['Warning Validate Required Services: HV-B1 and HV-B2 are turned off and could not be tested.'],
   },
-  datacenterDestroyed: { fault: {}, finds: [] },
-  ransomwareAttack: { fault: {}, finds: [] },
+  datacenterDestroyed: {
+    fault: {},
+    finds: [
+      'Warning Validate Required Services: R2NODE01, R2NODE02 and R2NODE03 are turned off and could not be tested.',
+    ],
+  },
+  ransomwareAttack: {
+    fault: {},
+    finds: [
+      'Warning Validate Required Services: R2NODE01, R2NODE02 and R2NODE03 are turned off and could not be tested.',
+    ],
+  },
   cpuSurge: { fault: { vm: 'vm:2' }, finds: [] },
   memorySurge: { fault: { vm: 'vm:2' }, finds: [] },
   duplicateIP: {

@@ -13,8 +13,8 @@ import { neutralSeed } from './seed.ts';
 const WITHOUT_NAMES = new Set(
   `adapter afterward app application assignedMB assumed days authentication replication replicaHealth workAtRisk workLost runningCopies screen uptime pingsLost automatic balancing balancingLevel client configurationVersion controller count
   criticalErrorAction currency curve curves diskType do downtime edition end fabric fact fault goal guest hostsOn install kind
-  letter longest lostMemory macType machines media memoryStatus moveType mpio newLunKind node obtained offlineAction os outage parked path paths place
-  plan power powerPlan priority profile purpose quorumModel raid readyWhen refused resiliency resiliencyLevel restartAction restarted
+  lastTested letter longest lostMemory macType media memoryStatus moveType mpio newLunKind node obtained offlineAction os outage parked path paths place
+  plan power powerPlan priority profile protection purpose quorumModel raid readyWhen refused resiliency resiliencyLevel restartAction restarted
   result role roles failedTests functionalLevel spareVotes stage startAction startsAt state test times tip topic transfer transport type unavailable updates used
   failures timing lacks poolOs proAutomation removedFromLibrary session vendor version votes watts when checked notChecked notInFiles product`.split(
     /\s+/,
@@ -28,12 +28,14 @@ const CHOICES: Partial<Record<string, RegExp>> = {
   source: /^(library|host)$/,
   cause: /^(kerberos|port)$/,
   nodes: /^[<>=]/,
+  machines: /^[<>=]/,
+  firstAt: CLOCK_PATTERN,
   from: CLOCK_PATTERN,
   to: CLOCK_PATTERN,
 };
 
 const ID =
-  /^(array|cluster|fault|group|guestCluster|host|hostGroup|job|libraryItem|lun|network|resource|server|site|siteLink|vm):\d+$/;
+  /^(array|cluster|fault|group|guestCluster|host|hostGroup|job|libraryItem|lun|network|resource|server|site|siteLink|store|vm):\d+$/;
 
 /** The stem of a neutral name, by the field that holds the name, or by the parent of a `name` field. */
 const STEMS: Partial<Record<string, string>> = {

@@ -147,6 +147,22 @@ describe('retries', () => {
     expect(await lab.json('GET /datacenter')).toMatchObject({ run: 2 });
   });
 
+  it.each([
+    [{ keepSetup: true }, '€'],
+    [{}, undefined],
+  ])(
+    'given another currency, when the datacenter starts again with %j, then its setup has %s',
+    async (body, currency) => {
+      const lab = await openLab();
+      const currencyOfSetup = async () =>
+        (await lab.json<{ money?: { currency?: string } }>('GET /datacenter/setup')).money?.currency;
+      await lab.json('POST /cost/figures', { body: { currency: '€' } });
+      expect(await currencyOfSetup()).toBe('€');
+      await lab.json('POST /datacenter/start-again', { body });
+      expect(await currencyOfSetup()).toBe(currency);
+    },
+  );
+
   it('given a page that was loaded again, when an action is retried with its key, then the datacenter still knows it', async () => {
     const lab = await openLab();
     const before = await lab.json('POST /virtual-machines/vm:1/save', { headers: key });

@@ -26,14 +26,14 @@ const seeds = (count: number) => Array.from({ length: count }, (_, i) => `setup-
 describe('the setup is the file without a history and after faults, and has the same settings after any actions', () => {
   it.each(SAMPLES)('given the sample %s', (name) => {
     for (const seed of seeds(sampleSize(1, 20)))
-      expect(setupProblems(productDatacenter(name), seed), seed).toEqual([]);
+      expect([seed, ...setupProblems(productDatacenter(name), seed)]).toEqual([seed]);
   });
 
   it.each(['small', 'replica', 'pool', 'upgrade'] as const)(
     'given random datacenters of the kind %s',
     (size) => {
       for (const seed of seeds(sampleSize(3, 100)))
-        expect(setupProblems(randomScenario(seed, size), seed), seed).toEqual([]);
+        expect([seed, ...setupProblems(randomScenario(seed, size), seed)]).toEqual([seed]);
     },
   );
 
@@ -56,7 +56,7 @@ const after = (file: Scenario, actions: readonly object[], waitMs = HOUR): Engin
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
   const engine = createEngine(file);
   for (const action of read.scenario.orders) {
-    expect(runTimedAction(engine, action), action.do).toMatchObject({ ok: true });
+    expect({ action, ...runTimedAction(engine, action) }).toMatchObject({ action, ok: true });
     engine.runUntil(engine.world.now + waitMs);
   }
   return engine;
@@ -148,7 +148,7 @@ describe('given a replica that has taken over', () => {
 it.each<Fault>([
   { kind: 'siteDestroyed', site: 'site:1' },
   { kind: 'arrayDestroyed', array: 'array:1' },
-  { kind: 'ransomwareAttack' } as Fault,
+  { kind: 'ransomwareAttack' },
 ])('given the wholesaler, when it has recovered from $kind, then its setup is the file', (fault) => {
   const file = productDatacenter('wholesaler');
   const played = playDisasterOn(createEngine(file).world, fault);
@@ -169,8 +169,7 @@ it('given bare hosts, when they are set up step by step, then each step survives
     { do: 'createVm', name: 'WEB', source: 'Windows Server 2025' },
   ];
   for (let count = 1; count <= steps.length; count += 1)
-    expect(
-      setupRoundTrip(after(file, steps.slice(0, count), 30 * MINUTE).world, file),
-      String(count),
-    ).toEqual([]);
+    expect([count, ...setupRoundTrip(after(file, steps.slice(0, count), 30 * MINUTE).world, file)]).toEqual([
+      count,
+    ]);
 });

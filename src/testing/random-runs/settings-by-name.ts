@@ -11,6 +11,7 @@ import type { World } from '../../simulation/engine/kernel/world.ts';
 import { WORLD_FIELDS } from '../../simulation/replay/setup/fields/world.ts';
 import { canGrow } from '../../simulation/domain/machines/virtual-disks.ts';
 import { configurationOf } from '../../simulation/engine/checks/vm-version.ts';
+import { vmVersionOf } from '../../simulation/domain/machines/vm-versions.ts';
 
 type Table = { [field: string]: string | Table };
 
@@ -49,6 +50,7 @@ const inEffect = (world: World) => ({
       servers: pool.servers.filter(({ host }) => world.hosts[host]?.cluster === pool.cluster),
     },
   })),
+  luns: Object.values(world.luns).map((it) => (it.passThrough ? { ...it, letter: null } : it)),
   services: world.services && presentServices(world),
   vms: Object.values(world.vms).map((vm) => ({
     ...vm,
@@ -58,7 +60,9 @@ const inEffect = (world: World) => ({
         ? { ...it, mac: undefined }
         : it,
     ),
-    configurationVersion: configurationOf(world, vm.id),
+    configurationVersion: vm.group
+      ? vmVersionOf(vm, world.clusters[world.groups[vm.group].cluster].os)
+      : configurationOf(world, vm.id),
     disks: vm.disks.map((disk) => (canGrow(disk.type) ? disk : { ...disk, growMBh: 0 })),
     ...(vm.group && { startsWithHost: false, startsIfRunning: false }),
   })),

@@ -32,8 +32,9 @@ export const withLibrary = (file: Scenario, { world, first }: Source): Scenario 
     return written.get(item.name) ?? (defaults.has(item.name) ? [] : readItem(item));
   });
   const present = new Set(Object.values(world.library).map(({ name }) => name));
+  const inDrives = new Set(Object.values(world.vms).map(({ dvd }) => dvd?.iso));
   const gone = Object.values(first.library).flatMap(({ name }) =>
-    defaults.has(name) && !present.has(name) ? name : [],
+    (defaults.has(name) || inDrives.has(name)) && !present.has(name) ? name : [],
   );
   if (gone.length === 0 && own.length === library.length && own.every((it) => same(it, written.get(it.name))))
     return file;

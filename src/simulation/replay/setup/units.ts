@@ -17,7 +17,7 @@ export type Unit = {
   members: Member[];
   hosts: Host[];
   isOfNewGuestCluster: boolean;
-  /** False if its cluster has no node left in the site of its LUNs. */
+  /** False if none of these hosts is in the site of its LUNs, or has enough processors. */
   canRun: boolean;
 };
 
@@ -73,8 +73,10 @@ export const unitsIn = (file: Scenario, world: World, primaries: readonly Primar
       members,
       hosts,
       isOfNewGuestCluster: members.some(({ row }) => isNew.has(row.name)),
-      canRun: members.every(({ primary }) =>
-        primary.vm.luns.every((id) => reaches(world, hosts[0], world.luns[id])),
+      canRun: members.every(
+        ({ primary }) =>
+          primary.vm.vcpus <= hosts[0].logicalCpus &&
+          primary.vm.luns.every((id) => reaches(world, hosts[0], world.luns[id])),
       ),
     };
   });

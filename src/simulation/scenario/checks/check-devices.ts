@@ -36,7 +36,13 @@ export const checkDevices = (file: DatacenterFile, index: FileIndex, report: Rep
   const images = new Map([...index.library].filter(([, item]) => 'kind' in item && item.kind === 'iso'));
   for (const list of ['vms', 'orders'] as const)
     file[list].forEach((it, i) => {
-      if ('dvd' in it && it.dvd) checkKnown(it.dvd.iso, images, 'ISO image', [list, i, 'dvd', 'iso'], report);
+      // A host keeps its copy of an image that was removed from the library.
+      if (
+        'dvd' in it &&
+        it.dvd &&
+        !(it.dvd.source === 'host' && file.removedFromLibrary?.includes(it.dvd.iso))
+      )
+        checkKnown(it.dvd.iso, images, 'ISO image', [list, i, 'dvd', 'iso'], report);
     });
   file.vms.forEach(({ startsIfRunning, highlyAvailable, on }, i) => {
     if (startsIfRunning && highlyAvailable && index.clusterOf.has(on))

@@ -2,7 +2,7 @@ import { GUESTS } from '../../domain/machines/guests.ts';
 import { counted, listed } from '../../domain/text/listed.ts';
 import { groupLeaders, GROUP_SETTINGS } from '../../domain/storage/lun-sharing.ts';
 import { parentMB, vmMemoryMB } from '../../domain/hosts/memory.ts';
-import { can } from '../../domain/versions/versions.ts';
+import { can, newestVersionOf } from '../../domain/versions/versions.ts';
 import { layDisks } from '../../domain/machines/virtual-disks.ts';
 import { DEFAULT_OS, OS_NAMES } from '../../domain/versions/cluster-os.ts';
 import { guestVcpus } from '../../domain/versions/limits.ts';
@@ -45,7 +45,7 @@ const checkProcessors: Check = (vm, i, index, report) => {
       `Enter at most ${maxVcpus}.`,
     );
   const host = index.hosts.get(vm.on);
-  if (host && vm.vcpus > host.logicalCpus)
+  if (host && vm.state !== 'off' && vm.vcpus > host.logicalCpus)
     report(
       path,
       `${vm.name} has more virtual processors than its host ${vm.on} has logical processors.`,
@@ -107,8 +107,13 @@ const checkGeneration: Check = ({ generation, guest, on }, i, index, report) => 
 
 const checkVersion: Check = ({ configurationVersion: version, on }, i, index, report) => {
   const host = index.hosts.get(on);
+
   if (version === undefined || host === undefined || host.esx) return;
-  const os = index.clusters.get(index.clusterOf.get(on) ?? '')?.os ?? host.os ?? DEFAULT_OS;
+  // A spare host without a version is meant for one of the clusters.
+  const os =
+    index.clusters.get(index.clusterOf.get(on) ?? '')?.os ??
+    host.os ??
+    newestVersionOf([...index.clusters.values()]);
   const supported = vmVersionsOn(os);
   if (supported.includes(version)) return;
   report(

@@ -16,7 +16,7 @@ const WITHOUT_NAMES = new Set(
   lastTested letter longest lostMemory macType media memoryStatus moveType mpio newLunKind node obtained offlineAction os outage parked path paths place
   plan power powerPlan priority profile protection purpose quorumModel raid readyWhen refused resiliency resiliencyLevel restartAction restarted
   result role roles failedTests functionalLevel spareVotes stage startAction startsAt state test times tip topic transfer transport type unavailable updates used
-  failures timing lacks poolOs proAutomation removedFromLibrary session vendor version votes watts when checked notChecked notInFiles product`.split(
+  failures timing lacks poolOs proAutomation session vendor version votes watts when checked notChecked notInFiles product`.split(
     /\s+/,
   ),
 );

@@ -81,7 +81,7 @@ export const LUN_FIELDS = {
   name: 'copied',
   kind: 'copied',
   sizeMB: 'copied',
-  letter: 'copied',
+  letter: 'setting',
   array: 'setting',
   preferredController: 'setting',
   cluster: 'setting',

@@ -37,10 +37,10 @@ const firstUsers = ({ luns }: World, primaries: readonly Primary[]): Map<LunId, 
 const readLuns = (source: Source, luns: readonly Lun[], primaries: readonly Primary[]) => {
   const { world, first } = source;
   const users = firstUsers(world, primaries);
-  // Replicas on a plain LUN of a cluster are possible only after a reversal, so a file must name that owner.
+  // A file has replicas of a cluster on a Cluster Shared Volume, unless it names the owner of another LUN.
   const withReplicas = primaries.flatMap(({ vm }) => vm.replica?.machine.luns[0] ?? []);
   const inUse = new Set(users.keys()).difference(
-    new Set(withReplicas.filter((id) => world.luns[id].kind === 'plain')),
+    new Set(withReplicas.filter((id) => world.luns[id].kind !== 'csv')),
   );
   const [disks, firstDisks] = [world, first].map(
     ({ resources }) => new Map(Object.values(resources).map((it) => [it.lun, it])),

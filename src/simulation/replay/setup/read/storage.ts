@@ -96,6 +96,8 @@ export const readLun = ({ world, first }: Source, lun: Lun, inUse: ReadonlySet<L
   return {
     ...copied(lun, LUN_FIELDS),
     array: array.name,
+    // No host has the volume of a pass-through disk.
+    letter: lun.passThrough ? undefined : (lun.letter ?? undefined),
     controller: array.controllers === 1 ? undefined : controller,
     mountedUnder: nameIn(world.luns, lun.mountedUnder),
     inPool: inPool && { resiliency: inPool.resiliency },

@@ -1,5 +1,5 @@
 /** The requests from a window to the worker that replays histories. */
-import type { DatacenterForecast, DraftSubject } from '../domain/new-datacenter/forecast.ts';
+import type { DatacenterForecast, DraftQuestion } from '../domain/new-datacenter/forecast.ts';
 import type { Change } from '../domain/replay/changes.ts';
 import type {
   Comparison,
@@ -52,7 +52,7 @@ type WhatIfQuestions = ShowQuestion & {
   causes: { args: { history: SavedHistory; only?: OutageSelection; names?: VmNames }; answer: CauseProof };
   /** `text` is a datacenter file that is being written. */
   draftFrame: { args: { text: string }; answer: SideFrame };
-  draftForecast: { args: { text: string; subject?: DraftSubject | undefined }; answer: DatacenterForecast };
+  draftForecast: { args: DraftQuestion; answer: DatacenterForecast };
   report: { args: { history: SavedHistory; names: VmNames }; answer: Report };
 };
 

@@ -3,7 +3,7 @@ import { sumOf } from '../../lib/format/numbers.ts';
 import { isActionEvent } from '../domain/film/film.ts';
 import { firstToFail } from '../domain/hosts/first-to-fail.ts';
 import { isServing } from '../domain/machines/vm-status.ts';
-import type { DatacenterForecast, DraftSubject } from '../domain/new-datacenter/forecast.ts';
+import type { DatacenterForecast, DraftQuestion, DraftSubject } from '../domain/new-datacenter/forecast.ts';
 import type { Host } from '../domain/records/hardware.ts';
 import { filmOf } from '../engine/answers/film/film.ts';
 import { playAhead } from '../engine/answers/film/play-ahead.ts';
@@ -22,6 +22,7 @@ import { runToCompletion, type Sliced } from '../../lib/slices.ts';
 import type { SideFrame } from '../protocol/what-if.ts';
 import { readJsonText } from '../scenario/json-file.ts';
 import { normalizeDatacenter, parseNewScenario } from '../scenario/parse.ts';
+import { disastersIn } from './draft-disasters.ts';
 import { createFrames } from './side-frames.ts';
 
 type Loss = NonNullable<DatacenterForecast['loss']>;
@@ -80,7 +81,10 @@ const lossOf = (engine: Engine, subject: DraftSubject | undefined): Loss | null 
   return film && { host: host.name, outcome: film.outcome, ms: film.ending?.ms ?? 0 };
 };
 
-export const forecastOfDraft = (text: string, subject?: DraftSubject): DatacenterForecast => {
+export const forecastOfDraft = (
+  text: string,
+  { subject, withDisasters }: Omit<DraftQuestion, 'text'> = {},
+): DatacenterForecast => {
   const engine = engineOf(text);
   const { world } = engine;
   const healthy = {
@@ -89,5 +93,6 @@ export const forecastOfDraft = (text: string, subject?: DraftSubject): Datacente
       Object.values(world.clusters).map(({ id }) => [id, runToCompletion(toleranceOf(world, id))]),
     ),
   };
-  return { ...healthy, loss: lossOf(engine, subject) };
+  const disasters = withDisasters ? disastersIn(world, subject) : null;
+  return { ...healthy, disasters, loss: lossOf(engine, subject) };
 };

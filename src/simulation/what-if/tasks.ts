@@ -50,7 +50,7 @@ export const createWhatIfTasks = (): WhatIfTasks => {
     causes: ({ history, only, names }) => inSlices(proveCauses(historyOf(history), only, names)),
     report: ({ history, names }) => inSlices(buildReport(historyOf(history), names)),
     draftFrame: ({ text }) => frameOfDraft(text),
-    draftForecast: ({ text, subject }) => forecastOfDraft(text, subject),
+    draftForecast: ({ text, ...question }) => forecastOfDraft(text, question),
     *compare({ left, right, until }) {
       const other = 'kind' in right ? right : historyOf(right);
       const compared = yield* inSlices(compareRuns(historyOf(left), other, until));

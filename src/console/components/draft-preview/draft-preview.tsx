@@ -29,7 +29,7 @@ type PreviewProps = {
   hidesPicture?: boolean;
   /** Stands in place of the forecast. */
   instead?: ForecastText | undefined;
-  /** A machine is off only if the form found no room for it. */
+  /** For the first page of New datacenter: a machine is off only if there was no room for it, and no disaster is played. */
   isOfForm?: boolean;
   children?: ReactNode;
 };
@@ -53,7 +53,7 @@ export function DraftPreview({
       applySideFrame(store, await whatIf.ask('draftFrame', { text }));
       setDrawn({ text, store });
     }
-    return whatIf.ask('draftForecast', { text, subject });
+    return whatIf.ask('draftForecast', { text, subject, withDisasters: !isOfForm });
   });
   const known =
     'error' in state ? forecastWarningText('This datacenter cannot be built.', state.error.message) : instead;

@@ -1,9 +1,13 @@
 /** The two sentences above the picture of a new datacenter. A shortage comes before the time of a failover. */
+import type { DisasterImpact } from '../../../simulation/domain/backup/outcome.ts';
 import type { OverCommitted } from '../../../simulation/domain/clusters/reserve.ts';
 import { approximateTimeText } from '../../../simulation/domain/diagnosis/wording.ts';
-import type { DatacenterForecast } from '../../../simulation/domain/new-datacenter/forecast.ts';
+import type {
+  DatacenterForecast,
+  DraftDisasters,
+} from '../../../simulation/domain/new-datacenter/forecast.ts';
 import type { NameOf } from '../../../simulation/domain/outages/event-text.ts';
-import { listed } from '../../../simulation/domain/text/listed.ts';
+import { counted, listed } from '../../../simulation/domain/text/listed.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { nameOfIn } from '../../store/name-of.ts';
 import { clusterHealthIn } from '../../store/selectors/clusters/cluster-health.ts';
@@ -54,6 +58,20 @@ const lossText = ({ loss }: DatacenterForecast): string => {
   return `If ${loss.host} fails, ${outcome}.`;
 };
 
+const impactText = ({ downtimeMs, lostWorkMs }: DisasterImpact): string => {
+  if (lostWorkMs === null) return 'has no copy left';
+  if (downtimeMs === null) return 'stays down';
+  return downtimeMs === 0 ? 'keeps working' : `is back after about ${approximateTimeText(downtimeMs)}`;
+};
+
+const disastersText = ({ site, machines, withoutCopy, service }: DraftDisasters): string => {
+  const fire = `After a fire${site === null ? '' : ` in ${site}`}`;
+  if (service)
+    return `${fire}, ${service.name} ${impactText(service.fire)}. After ransomware, it ${impactText(service.attack)}.`;
+  if (withoutCopy === 0) return `${fire}, every machine can come back.`;
+  return `${fire}, ${withoutCopy} of ${counted(machines, 'machine')} ${withoutCopy === 1 ? 'has' : 'have'} no copy left.`;
+};
+
 /** The figure *Cluster can lose* of the Overview. */
 const spareText = ({ tolerances }: DatacenterForecast, state: DatacenterState): string => {
   const cluster = weakestOf(clusterHealthIn(state));
@@ -78,7 +96,7 @@ export const forecastText = (
   return (
     weaknessOf(forecast, state.overCommitted, nameOfIn(state.tables)) ?? {
       sentence: lossText(forecast),
-      detail: spareText(forecast, state),
+      detail: forecast.disasters ? disastersText(forecast.disasters) : spareText(forecast, state),
       isWarning: forecast.loss?.outcome === 'waitsForYou',
     }
   );

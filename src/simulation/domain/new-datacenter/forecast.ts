@@ -1,4 +1,5 @@
 /** What the engine finds out about a datacenter before it is opened. */
+import type { DisasterImpact } from '../backup/outcome.ts';
 import type { Tolerance } from '../clusters/tolerance.ts';
 import type { Film } from '../film/film.ts';
 import type { ClusterId } from '../ids.ts';
@@ -6,6 +7,18 @@ import type { SimMs } from '../units.ts';
 
 /** The object of a draft that its user is looking at. */
 export type DraftSubject = { kind: 'vm' | 'host' | 'service' | 'array' | 'site' | 'cluster'; name: string };
+
+/** A fire in the site with the most machines, whose name is null in a datacenter without sites. */
+export type DraftDisasters = {
+  site: string | null;
+  machines: number;
+  withoutCopy: number;
+  /** For a service that is the subject. */
+  service: { name: string; fire: DisasterImpact; attack: DisasterImpact } | null;
+};
+
+/** `withDisasters` asks for `disasters`, which take longer than the rest. */
+export type DraftQuestion = { text: string; subject?: DraftSubject | undefined; withDisasters?: boolean };
 
 export type DatacenterForecast = {
   /** The names of the virtual machines that do not run at the start. */
@@ -17,4 +30,5 @@ export type DatacenterForecast = {
    * long people wait: those of `service`, or else all.
    */
   loss: { host: string; service?: string; outcome: Film['outcome']; ms: SimMs } | null;
+  disasters: DraftDisasters | null;
 };

@@ -33,6 +33,10 @@ export function FormField({ editor, view, row, column }: FormProps & { column: C
     wrapper.current?.querySelector<HTMLElement>('input, select')?.focus();
     editor.setState({ focusIn: null });
   }, [editor, takesFocus]);
+  const reason = cell.refusal?.reason;
+  useLayoutEffect(() => {
+    if (reason !== undefined) wrapper.current?.scrollIntoView({ block: 'nearest' });
+  }, [reason]);
   if (!cell.field) return null;
   return (
     <FormRow label={row < view.rows.length ? column.title : view.table.addLabel!} hint={column.hint}>
@@ -108,7 +112,8 @@ function Control({ control, kind, cell: { field, text, isRefused }, onEnter }: C
         onFocus={({ target }) => target.select()}
         onChange={({ target }) => setTyped(target.value)}
         onBlur={submit}
-        onKeyDown={({ key }) => key === 'Enter' && submit()}
+        // Before Tab moves on, because the entry can add the next field.
+        onKeyDown={({ key }) => (key === 'Enter' || key === 'Tab') && submit()}
       />
       {field?.suggest && (
         <datalist id={listId}>

@@ -32,6 +32,7 @@ export function Sheet({ editor, view }: { editor: Editor; view: SheetView }) {
   );
   const written = useStore(editor, (state) => (state.table === table ? state.written : null));
   const isCurrent = useStore(editor, (state) => state.table === table);
+  const takesFocus = useStore(editor, ({ focusIn }) => focusIn === table);
   const { body, from, to, rowPx } = useRowWindow(lines.length);
   // The selected row stays, because its field has the focus and may hold typed text.
   const drawn = [...lines.keys()].filter((i) => (i >= from && i < to) || lines[i] === cursor.row);
@@ -40,6 +41,7 @@ export function Sheet({ editor, view }: { editor: Editor; view: SheetView }) {
     editor,
     view,
     cursor,
+    takesFocus,
     id,
     range: new Set(selectedRows(view, cursor)),
     problem: problemCellIn(view, cursor, written),
@@ -100,6 +102,7 @@ type RowProps = {
   editor: Editor;
   view: SheetView;
   cursor: Cursor;
+  takesFocus: boolean;
   range: ReadonlySet<number>;
   problem: Cursor | undefined;
   /** The id of the shown refusal. */
@@ -140,13 +143,22 @@ const cellClasses = ({ kind }: Column, { refusal, field }: ShownCell) => [
   !field?.write && 'setup-fixed',
 ];
 
-function Cell({ editor, view, cursor, range, problem, id, row, column }: RowProps & { column: Column }) {
+function Cell({
+  editor,
+  view,
+  cursor,
+  takesFocus,
+  range,
+  problem,
+  id,
+  row,
+  column,
+}: RowProps & { column: Column }) {
   const { table } = view;
   const here = { row, column: column.id };
   const [cell, isNew] = [view.cellAt(row, column), row === view.rows.length];
   const isAt = (it: Cursor | undefined) => it?.row === row && it.column === column.id;
   const isInRange = range.has(row) && cursor.column === column.id;
-  const takesFocus = useStore(editor, ({ focusIn }) => focusIn === table && isAt(cursor));
   const label = isNew ? table.addLabel! : `${column.title} of ${view.nameAt(row)}`;
   const onEnter = (text: string) => enter(editor, view, isInRange ? cursor : here, text);
   const control: CellControl = {

@@ -1,27 +1,34 @@
-/** Finds the rows of a long sheet that are near the visible part of its pane. The others are not drawn. */
+/** Finds the rows of a long sheet that are near the window. The others are not drawn. */
 import { useEffect, useRef, useState } from 'react';
+import { same } from '../../../../lib/same.ts';
 
-/** A sheet of up to this many rows is drawn whole. It is also more than any screen shows. */
-const WINDOW = 90;
-const STEP = 15;
+/** So many rows are drawn until the window is measured, and in any case. */
+const MIN_ROWS = 45;
+const STEP = 8;
 
 export const useRowWindow = (count: number) => {
   const body = useRef<HTMLTableSectionElement>(null);
-  const [{ first, rowPx }, setWindow] = useState({ first: 0, rowPx: 27 });
-  const isLong = count > WINDOW;
+  const [{ first, rows, rowPx }, setWindow] = useState({ first: 0, rows: MIN_ROWS, rowPx: 27 });
+  const isLong = count > MIN_ROWS;
   useEffect(() => {
-    const pane = body.current?.closest('.setup-pane');
-    if (!isLong || !pane) return undefined;
+    if (!isLong) return undefined;
     const measure = () => {
       const px = body.current!.querySelector('[aria-rowindex]')!.getBoundingClientRect().height || 27;
-      const above = (pane.getBoundingClientRect().top - body.current!.getBoundingClientRect().top) / px;
-      const next = Math.max(0, (Math.floor(above / STEP) - 1) * STEP);
-      setWindow((last) => (last.first === next && last.rowPx === px ? last : { first: next, rowPx: px }));
+      const above = -body.current!.getBoundingClientRect().top / px;
+      const next = {
+        first: Math.max(0, (Math.floor(above / STEP) - 1) * STEP),
+        rows: Math.max(MIN_ROWS, Math.ceil(innerHeight / px) + 2 * STEP),
+        rowPx: px,
+      };
+      setWindow((last) => (same(last, next) ? last : next));
     };
     measure();
-    pane.addEventListener('scroll', measure, { passive: true });
-    return () => pane.removeEventListener('scroll', measure);
+    // In a low window the whole dialog scrolls, and not the pane.
+    const closed = new AbortController();
+    for (const type of ['scroll', 'resize'])
+      addEventListener(type, measure, { capture: true, passive: true, signal: closed.signal });
+    return () => closed.abort();
   }, [isLong]);
-  const from = Math.max(0, Math.min(first, count - WINDOW));
-  return { body, from, to: Math.min(count, from + WINDOW), rowPx };
+  const from = Math.max(0, Math.min(first, count - rows));
+  return { body, from, to: Math.min(count, from + rows), rowPx };
 };

@@ -1,0 +1,22 @@
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { MINUTE } from '../domain/units.ts';
+import { forecastOfDraft } from './draft.ts';
+
+const TEXT = readFileSync('public/datacenters/wholesaler.json', 'utf8');
+
+it('given four replicas and backups in the server room, when a fire is forecast, then ten machines have no copy', () => {
+  const { disasters } = forecastOfDraft(TEXT, { withDisasters: true });
+  expect(disasters).toEqual({ site: 'Server room', machines: 14, withoutCopy: 10, service: null });
+});
+
+it('given a service with replicas, when it is the subject, then it survives its host and a fire, but no attack', () => {
+  const subject = { kind: 'service', name: 'Picking' } as const;
+  const { loss, disasters } = forecastOfDraft(TEXT, { subject, withDisasters: true });
+  expect(loss).toMatchObject({ service: 'Picking', outcome: 'worksAgain' });
+  // The wait of four minutes for an isolated node, and a boot.
+  expect(loss!.ms).toBeGreaterThan(4 * MINUTE);
+  expect(loss!.ms).toBeLessThan(8 * MINUTE);
+  expect(disasters!.service!.fire.downtimeMs).toBeLessThan(22 * MINUTE);
+  expect(disasters!.service!.attack).toMatchObject({ downtimeMs: null, lostWorkMs: null });
+});

@@ -9,13 +9,12 @@ import {
   whyNotDesign,
   type NewDesign,
 } from '../../../simulation/domain/new-datacenter/designs.ts';
-import { MAX_IN_MIX, mixTotalOf } from '../../../simulation/domain/new-datacenter/mix.ts';
+import { MAX_IN_MIX, mixTotalOf, typicalMix } from '../../../simulation/domain/new-datacenter/mix.ts';
 import { MIN_HOSTS, siteCount, type FormValues } from '../../../simulation/domain/new-datacenter/values.ts';
 import { OS_KEYS } from '../../../simulation/domain/versions/cluster-os.ts';
 import { shortVersionName } from '../../../simulation/domain/versions/other-versions.ts';
 import { VERSIONS } from '../../../simulation/domain/versions/versions.ts';
 import { PictureChoice } from '../../ui/controls/picture-choice.tsx';
-import { useMixTotal } from './use-mix-total.ts';
 
 const sketched = (storage: 'array' | 'pool', sites: number, replicaHosts = 0): SketchedDesign => ({
   hosts: 4 + replicaHosts,
@@ -32,7 +31,6 @@ const CARDS: Record<NewDesign, [title: string, sketch: SketchedDesign]> = {
 type MainChoicesProps = { values: FormValues; onChange: (change: Partial<FormValues>) => void };
 
 export function MainChoices({ values, onChange }: MainChoicesProps) {
-  const setTotal = useMixTotal(values.machines, onChange);
   const designs = NEW_DESIGNS.map((id) => ({
     id,
     title: CARDS[id][0],
@@ -65,7 +63,7 @@ export function MainChoices({ values, onChange }: MainChoicesProps) {
             value={mixTotalOf(values.machines)}
             min={0}
             max={MAX_IN_MIX}
-            onChange={setTotal}
+            onChange={(total) => onChange({ machines: typicalMix(total) })}
           />
         )}
       </div>

@@ -1,6 +1,6 @@
 /** What the form advises, and which of its values follow others. */
 import { describe, expect, it } from 'vitest';
-import { quorumModelAdvice, formWarningsOf } from './advice.ts';
+import { formWarningsOf } from './advice.ts';
 import { withChange, FIRST_VALUES, type FormValues } from './values.ts';
 
 describe('the advice on a new datacenter', () => {
@@ -17,7 +17,6 @@ describe('the advice on a new datacenter', () => {
   it('given more hosts, then the recommended model follows until another one is chosen', () => {
     expect(withChange(FIRST_VALUES, { hosts: 4 }).quorum).toBe('NDM');
     expect([{ quorum: 'NFSM' as const }, { hosts: 4 }].reduce(withChange, FIRST_VALUES).quorum).toBe('NFSM');
-    expect(quorumModelAdvice(4)).toMatch(/^Recommended for 4 hosts: Node and Disk Majority/);
   });
 
   it('given what only some datacenters can have, then it goes when the reason for it goes', () => {

@@ -1,25 +1,10 @@
 /** Advice on the choices of the form that the loss of a host does not show. */
 import { formatPercent } from '../../../lib/format/format.ts';
 import { MODEL_NAMES } from '../clusters/quorum.ts';
-import type { ClusterOs } from '../versions/cluster-os.ts';
-import { can } from '../versions/versions.ts';
 import { isPoolTooSmall } from './file.ts';
 import { placedMachinesOf, planned } from './machines.ts';
 import { peakLoadOf, poolCarries } from './peak-load.ts';
 import { recommendedQuorum, SAS_HOSTS, STORAGE, type FormValues } from './values.ts';
-
-const WHY = {
-  NM: 'an odd number of votes cannot end in a tie.',
-  NDM: 'the witness disk has the deciding vote if the cluster splits into two halves.',
-};
-
-/** The recommended model for a number of hosts, and the reason. */
-export const quorumModelAdvice = (hosts: number, os?: ClusterOs): string => {
-  if (can(os, 'dynamicQuorum'))
-    return `Recommended: ${MODEL_NAMES.NDM}, because the cluster counts the vote of the witness only when it helps.`;
-  const model = recommendedQuorum(hosts) === 'NM' ? 'NM' : 'NDM';
-  return `Recommended for ${hosts} hosts: ${MODEL_NAMES[model]}, because ${WHY[model]}`;
-};
 
 /** From this share of a host's processors, work on them takes at least twice as long as at rest. */
 const OVERLOADED = 1.25;

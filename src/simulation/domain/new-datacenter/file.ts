@@ -141,7 +141,7 @@ export const sharedLuns = (
 const lunsOf = ({ volumes, os }: FormValues, machines: readonly PlacedMachine[]) => {
   if (volumes === 'luns' || volumes === 'mount-points') {
     const luns = machines.map((machine) => ({
-      name: machine.defaultName.replace('VM', 'LUN'),
+      name: machine.name.replace('VM', 'LUN'),
       sizeMB: lunMB(machine),
     }));
     const used = luns.map(({ name }) => name);

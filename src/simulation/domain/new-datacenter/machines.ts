@@ -12,8 +12,6 @@ import {
 
 export type PlacedMachine = MachineRole & {
   name: string;
-  /** The name that it has unless the user gives it another. */
-  defaultName: string;
   app: RoleKey;
   /** The index of its host. */
   on: number;
@@ -52,11 +50,11 @@ const emptyHosts = ({ hosts, processors, os, ...values }: FormValues): Host[] =>
   }));
 
 /** Returns the unplaced machines, in the order of their roles. */
-export const planned = ({ machines, own, os }: Pick<FormValues, 'machines' | 'own' | 'os'>): Planned[] =>
+export const planned = ({ machines, os }: Pick<FormValues, 'machines' | 'os'>): Planned[] =>
   ROLE_KEYS.flatMap((app) =>
     Array.from({ length: machines[app] }, (_, i) => {
-      const defaultName = `VM-${ROLES[app].short}${twoDigits(i)}`;
-      return { ...machineRoleIn(os, app), app, defaultName, name: defaultName, ...own[defaultName] };
+      const name = `VM-${ROLES[app].short}${twoDigits(i)}`;
+      return { ...machineRoleIn(os, app), app, name };
     }),
   );
 
@@ -73,11 +71,11 @@ export const placedMachinesOf = (values: FormValues): PlacedMachine[] => {
     if (first === undefined) continue;
     const best = others.reduce((a, b) => (isBetter(b, a, machine) ? b : a), first);
     take(best, machine);
-    places.set(machine.defaultName, hosts.indexOf(best));
+    places.set(machine.name, hosts.indexOf(best));
   }
   return all.map((machine, i) => ({
     ...machine,
-    on: places.get(machine.defaultName) ?? i % values.hosts,
-    runs: places.has(machine.defaultName),
+    on: places.get(machine.name) ?? i % values.hosts,
+    runs: places.has(machine.name),
   }));
 };

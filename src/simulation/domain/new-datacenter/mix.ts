@@ -1,6 +1,6 @@
 /** A typical mix of roles for a total of virtual machines. It is our assumption, not the result of a survey. */
 import { sum } from '../../../lib/format/numbers.ts';
-import { MAX_PER_ROLE, NO_MACHINES, ROLE_KEYS, type FormValues, type RoleKey } from './values.ts';
+import { MAX_PER_ROLE, NO_MACHINES, type FormValues, type RoleKey } from './values.ts';
 
 type Mix = FormValues['machines'];
 
@@ -28,9 +28,8 @@ const SHARES: readonly (readonly [RoleKey, number])[] = [
 export const MAX_IN_MIX = 500;
 
 /** Returns the role that is furthest behind its share (Sainte-Laguë), so a larger total never takes a machine away. */
-const nextRole = (mix: Mix, shares = SHARES): RoleKey => {
-  const open = shares.filter(([role]) => mix[role] < MAX_PER_ROLE);
-  if (open.length === 0) return nextRole(mix);
+const nextRole = (mix: Mix): RoleKey => {
+  const open = SHARES.filter(([role]) => mix[role] < MAX_PER_ROLE);
   return open
     .map(([role, share]) => ({ role, claim: share / (2 * mix[role] + 1) }))
     .reduce((best, one) => (one.claim > best.claim ? one : best)).role;
@@ -43,17 +42,3 @@ export const typicalMix = (total: number): Mix => {
 };
 
 export const mixTotalOf = (mix: Mix): number => sum(Object.values(mix));
-
-export const isTypical = (mix: Mix): boolean => {
-  const typical = typicalMix(mixTotalOf(mix));
-  return ROLE_KEYS.every((role) => mix[role] === typical[role]);
-};
-
-/** Gives a mix another total. The user's own mix keeps its proportions, as far as its roles can hold the total. */
-export const resizedMix = (own: Mix, total: number): Mix => {
-  if (isTypical(own)) return typicalMix(total);
-  const shares = ROLE_KEYS.flatMap((role) => (own[role] > 0 ? [[role, own[role]] as const] : []));
-  const mix = { ...NO_MACHINES };
-  for (let i = 0; i < Math.min(total, MAX_IN_MIX); i += 1) mix[nextRole(mix, shares)] += 1;
-  return mix;
-};

@@ -9,19 +9,12 @@ const OFFERS = {
     processors: [8, 16, 24],
     storage: ['sas', 'iscsi', 'fibreChannel'],
     defaultValue: { memoryGB: 32, processors: 16, storage: 'iscsi', volumes: 'luns' },
-    /** Choices for a single virtual machine. */
-    vmGB: [0.5, 1, 2, 3, 4, 6, 8, 12, 16, 24, 32],
-    vcpus: [1, 2, 4],
-    diskGB: [20, 40, 60, 100, 200, 300, 500],
   },
   later: {
     memoryGB: [32, 64, 128, 256, 384, 512, 768, 1_024, 2_048],
     processors: [32, 64, 128],
     storage: ['hybridIscsi', 'flashIscsi', 'flashFibreChannel'],
     defaultValue: { memoryGB: 256, processors: 64, storage: 'flashIscsi', volumes: 'csv' },
-    vmGB: [2, 4, 6, 8, 12, 16, 24, 32, 64, 128, 256],
-    vcpus: [1, 2, 4, 8, 12, 16, 24, 32],
-    diskGB: [40, 60, 100, 200, 300, 500, 1_024, 2_048, 4_096],
   },
 } as const;
 

@@ -1,5 +1,4 @@
 /** The form's settings for Storage Spaces Direct, and the values derived from them. */
-import { formatMB } from '../../../lib/format/format.ts';
 import { witnessKind } from '../clusters/quorum.ts';
 import { minDrives, POOL_SERVERS, usablePoolMB, defaultResiliency, whyNotOffered } from '../pools/layouts.ts';
 import type { PoolHardware, Resiliency } from '../pools/pool.ts';
@@ -25,7 +24,7 @@ export const mayHavePool = ({ os, secondSite }: FormValues): boolean =>
   can(os, 'storagePools') && secondSite !== 'synchronous' && secondSite !== 'asynchronous';
 
 /** The form gives hard disks a cache. */
-export const minDrivesOf = ({ media }: PoolValues): number => minDrives(media === 'hardDisks');
+const minDrivesOf = ({ media }: PoolValues): number => minDrives(media === 'hardDisks');
 
 /**
  * Adapts the values to a pool, which has at most 16 servers and no witness disk. A resiliency left at its default
@@ -49,10 +48,4 @@ export const volumesOfPool = (hosts: number, { resiliency, ...drives }: PoolValu
   const sizeGB = Math.floor(usablePoolMB(resiliency, hosts, drives) / hosts / 1_024);
   const sizeMB = Math.min(LUN_SIZES.max, sizeGB * 1_024);
   return Array.from({ length: hosts }, (_, i) => ({ name: `Volume${i + 1}`, sizeMB, resiliency }));
-};
-
-export const capacityText = (hosts: number, pool: PoolValues): string => {
-  const raw = Math.round((hosts * pool.drives * pool.driveGB) / 100) / 10;
-  const usable = formatMB(usablePoolMB(pool.resiliency, hosts, pool));
-  return `${usable} usable, from drives that are sold as ${raw} TB, which Windows shows as ${formatMB((hosts * pool.drives * pool.driveGB * 1e9) / 2 ** 20)}. The rest holds copies and a reserve for repairs.`;
 };

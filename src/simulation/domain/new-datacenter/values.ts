@@ -24,7 +24,6 @@ export type Processors = keyof typeof SERVERS;
 
 type Storage = {
   label: string;
-  meaning: string;
   fabric: FabricKey;
   array: { name: string; model: string; disks: number; writeMBs: number; readMBs: number; iops: number };
 };
@@ -52,8 +51,6 @@ const HYBRID = {
 export const STORAGE = {
   sas: {
     label: 'Shared SAS array',
-    meaning:
-      'A disk enclosure that is cabled directly to the hosts. For 2 hosts, or up to 4 without redundant cables.',
     fabric: 'sas-3g',
     array: {
       name: 'MD3000',
@@ -66,7 +63,6 @@ export const STORAGE = {
   },
   iscsi: {
     label: 'iSCSI',
-    meaning: 'Storage over Ethernet, with 2 ports in each host. For any number of hosts.',
     fabric: 'iscsi-2x1g',
     array: {
       name: 'MD3000i',
@@ -79,7 +75,6 @@ export const STORAGE = {
   },
   fibreChannel: {
     label: 'Fibre Channel',
-    meaning: 'A separate storage network: faster, but more expensive.',
     fabric: 'fc-4g',
     array: {
       name: 'CX4-120',
@@ -92,19 +87,16 @@ export const STORAGE = {
   },
   hybridIscsi: {
     label: 'Hard disks, iSCSI',
-    meaning: 'Hard disks with a flash cache over Ethernet, with 2 ports of 10 Gbit/s in each host.',
     fabric: 'iscsi-10g',
     array: HYBRID,
   },
   flashIscsi: {
     label: 'Flash, iSCSI',
-    meaning: 'An all-flash array over Ethernet, with 2 ports of 25 Gbit/s in each host.',
     fabric: 'iscsi-25g',
     array: FLASH,
   },
   flashFibreChannel: {
     label: 'Flash, Fibre Channel',
-    meaning: 'An all-flash array on a separate storage network of 32 Gbit/s.',
     fabric: 'fc-32g',
     array: FLASH,
   },
@@ -170,9 +162,6 @@ export const machineRoleIn = (os: ClusterOs, app: RoleKey): MachineRole => {
 /** The limit keeps the numbers in machine names to two digits. */
 export const MAX_PER_ROLE = 99;
 
-/** The settings that the user can override for a single virtual machine. */
-export type OwnValues = Pick<MachineRole, 'ramMB' | 'vcpus' | 'diskMB'> & { name: string };
-
 export const SECOND_SITES = ['none', 'synchronous', 'asynchronous'] as const;
 
 /** Hyper-V Replica leaves the cluster in one site, and sends copies to a host or a cluster in another. */
@@ -201,8 +190,6 @@ export type FormValues = {
   secondSite: (typeof SECOND_SITES | typeof REPLICA_SITES)[number];
   /** How many virtual machines of each role. */
   machines: Record<RoleKey, number>;
-  /** Overrides of the role's settings, by a virtual machine's default name. */
-  own: Record<string, Partial<OwnValues>>;
 };
 
 /** An even number of nodes can split into halves, and only a witness breaks the tie. A dynamic witness suits any number. */
@@ -225,7 +212,6 @@ export const FIRST_VALUES: FormValues = {
   quorum: 'NM',
   secondSite: 'none',
   machines: { ...NO_MACHINES, 'domain-controller': 2, 'file-server': 1, 'web-aspnet': 2, 'sql-server': 1 },
-  own: {},
 };
 
 /**
@@ -234,16 +220,12 @@ export const FIRST_VALUES: FormValues = {
  */
 export const SAS_HOSTS = { redundant: 2, max: 4 };
 
-/** A version from another era resets the hardware. Of the overrides of single machines, only the names are kept. */
-const withVersion = ({ os: before, hosts, own }: FormValues, os: ClusterOs): Partial<FormValues> => {
+/** A version from another era resets the hardware. */
+const withVersion = ({ os: before, hosts }: FormValues, os: ClusterOs): Partial<FormValues> => {
   if (hardwareOffersFor(os) === hardwareOffersFor(before)) return {};
-  const names = Object.entries(own).flatMap(([defaultName, { name }]) =>
-    name === undefined ? [] : [[defaultName, { name }] as const],
-  );
   return {
     ...hardwareOffersFor(os).defaultValue,
     hosts: Math.min(hosts, VERSIONS[os].nodes),
-    own: Object.fromEntries(names),
   };
 };
 
@@ -262,7 +244,7 @@ export const hasVolumes = (os: ClusterOs, volumes: Volumes): boolean =>
   volumes === 'smb' ? can(os, 'smbStorage') : volumes !== 'csv' || can(os, 'sharedVolumes');
 
 /** Whether a model uses a witness that both sites can reach. */
-export const suitsTwoSites = (model: QuorumModel): boolean => model === 'NFSM' || model === 'NCM';
+const suitsTwoSites = (model: QuorumModel): boolean => model === 'NFSM' || model === 'NCM';
 
 /** A cluster in two sites has no witness disk and, before 2016, no shared volume, and its array must be able to replicate. */
 const forTwoSites = (values: FormValues): FormValues => ({

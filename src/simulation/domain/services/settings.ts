@@ -22,7 +22,6 @@ export type MachineLists<Vm = VmId, Guests = GuestClusterId, Server = ServerId> 
 
 type Own = Omit<Service, 'machines' | 'parts' | 'from' | 'until'>;
 
-export type ServiceSettings = Own & MachineLists;
 export type ScenarioService = Own &
   MachineLists<string, string, string> &
   Assumable & {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { newDatacenterFileOf } from '../../domain/new-datacenter/file.ts';
 import { formWarningsOf } from '../../domain/new-datacenter/advice.ts';
-import { capacityText, defaultPool } from '../../domain/new-datacenter/pool.ts';
+import { defaultPool } from '../../domain/new-datacenter/pool.ts';
 import { withChange, FIRST_VALUES, type FormValues } from '../../domain/new-datacenter/values.ts';
-import { LAYOUTS, RESILIENCIES, whyNotOffered } from '../../domain/pools/layouts.ts';
+import { LAYOUTS, RESILIENCIES, usablePoolMB, whyNotOffered } from '../../domain/pools/layouts.ts';
 import { parseScenario } from '../parse.ts';
 
 const after = (...changes: Partial<FormValues>[]): FormValues =>
@@ -71,9 +71,8 @@ describe('a new datacenter with Storage Spaces Direct', () => {
   );
 
   it('given four servers with four drives of 2 TB, then 8 TB as sold are usable in a three-way mirror', () => {
-    expect(capacityText(4, { ...defaultPool(4), driveGB: 2_000 })).toMatch(
-      /^7\.3.TB usable, .* 32 TB, which Windows shows as 29\.1.TB\./,
-    );
+    const usableMB = usablePoolMB('threeWayMirror', 4, { ...defaultPool(4), driveGB: 2_000 });
+    expect(usableMB * 2 ** 20).toBeCloseTo(8e12, -3);
   });
 
   it('given more disks than the pool holds, then the preview warns', () => {

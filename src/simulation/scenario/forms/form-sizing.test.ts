@@ -5,7 +5,7 @@ import { isServing } from '../../domain/machines/vm-status.ts';
 import { newDatacenterFileOf } from '../../domain/new-datacenter/file.ts';
 import { placedMachinesOf } from '../../domain/new-datacenter/machines.ts';
 import { formWarningsOf } from '../../domain/new-datacenter/advice.ts';
-import { isTypical, MAX_IN_MIX, mixTotalOf, typicalMix } from '../../domain/new-datacenter/mix.ts';
+import { MAX_IN_MIX, mixTotalOf, typicalMix } from '../../domain/new-datacenter/mix.ts';
 import { defaultPool } from '../../domain/new-datacenter/pool.ts';
 import { withAnswer, INITIAL_ANSWERS } from '../../domain/new-datacenter/sizing.ts';
 import { FIRST_VALUES, ROLE_KEYS, type FormValues } from '../../domain/new-datacenter/values.ts';
@@ -43,7 +43,7 @@ describe('the typical mix', () => {
   });
 
   it('given the opening form, then its mix is typical, and 2008 gives the datacenter of that version', () => {
-    expect(isTypical(INITIAL_ANSWERS.values.machines)).toBe(true);
+    expect(INITIAL_ANSWERS.values.machines).toEqual(typicalMix(6));
     expect(after({ os: '2008' })).toEqual(FIRST_VALUES);
   });
 });

@@ -37,7 +37,7 @@ export const roleIn = (text: string): AppKey | undefined => {
 
 export const OTHER_ROLE = 'line-of-business';
 
-export const versionOf = (workspace: Workspace, vm: ScenarioVm): ClusterOs =>
+const versionOf = (workspace: Workspace, vm: ScenarioVm): ClusterOs =>
   (workspace.ownerOf(vm.on) ?? workspace.cached(mainOwner)).os ?? DEFAULT_OS;
 
 const typicalFor = (os: ClusterOs, app: AppKey) =>

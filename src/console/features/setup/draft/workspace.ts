@@ -55,7 +55,7 @@ const ownersByHost = ({ scenario: { hosts, clusters } }: Workspace) =>
     ...clusters.flatMap((cluster) => cluster.nodes.map((node) => [node, cluster] as const)),
   ]);
 
-export const hostsByName = ({ scenario }: Workspace) => new Map(scenario.hosts.map((it) => [it.name, it]));
+const hostsByName = ({ scenario }: Workspace) => new Map(scenario.hosts.map((it) => [it.name, it]));
 
 export const isCluster = (owner: Owner | undefined): owner is ScenarioCluster =>
   owner !== undefined && 'nodes' in owner;

@@ -23,6 +23,7 @@ import type { Row } from './row.ts';
 import { disasterRows } from './disaster-rows.ts';
 import { weakPointRows } from './weak-point-rows.ts';
 import { chromiumRows } from './chromium-rows.ts';
+import { continuityRows } from './continuity-rows.ts';
 
 const { values } = parseArgs({
   options: {
@@ -118,6 +119,7 @@ const sections: Record<string, () => Promise<Row[]>> = {
   placement: () => placementRows(quick),
   'weak-points': () => weakPointRows(quick),
   disasters: disasterRows,
+  continuity: continuityRows,
   chromium: () => inBrowser((browser) => chromiumRows(browser, quick)),
   app: appRows,
   ...Object.fromEntries(pageSections),

@@ -42,7 +42,7 @@ it('given a way back within every target, then the text says so, and the exit co
   const { code, out } = run({ ...setup, services });
   expect([code, out[0]]).toEqual([0, 'Every service meets its targets in all four failures.']);
   expect(out.find((line) => line.startsWith('Files'))).toMatch(
-    /^Files +14 days +6 min +~2\.2 days, loses 24 h +~11\.2 days/,
+    /^Files +14 days +6 min +~2 days 6 h, loses 24 h +~11 days 4 h/,
   );
 });
 

@@ -18,7 +18,8 @@ export const noCopyCause = (table: Continuity, strikes: readonly Strike[]): stri
   if (stores.every(({ key }) => isGone(key))) {
     const destroys =
       strikes.length > 1 ? 'Both destroy' : `${capitalized(FAILURE_PHRASES[strikes[0].failure])} destroys`;
-    return `${destroys} the only backups, in ${listed(stores.map(({ name }) => name))}.`;
+    const which = stores.length > 1 ? 'all backup stores' : 'the only backup store';
+    return `${destroys} ${which}: ${listed(stores.map(({ name }) => name))}.`;
   }
   if (strikes.length > 1) return noCopyCause(table, strikes.slice(0, 1));
   return `After ${FAILURE_PHRASES[strikes[0].failure]}, no copy of ${listed(plays[0].withoutCopy)} is left.`;
@@ -29,20 +30,20 @@ const lengthOf = ({ steps }: Play, kind: Play['steps'][number]['kind']): string 
   return step ? `, which takes about ${spanText(step.toMs - step.fromMs)}` : '';
 };
 
-const machinesFor = ({ steps }: Play, { service }: Cell): string =>
-  listed(steps.find(({ services }) => services.includes(service))?.machines ?? []) || 'its machines';
+const awaitedBy = ({ lastMachine }: Cell): string => lastMachine ?? 'its machines';
 
 /** Each completes "… waits ". */
 const WAITS: Record<Exclude<Wait, 'nothing' | 'noCopy'>, (play: Play, cell: Cell) => string> = {
-  restart: (play, cell) => `for ${machinesFor(play, cell)} to restart`,
+  restart: (_, { lastMachine }) =>
+    lastMachine ? `for ${lastMachine} to restart` : 'for another machine to take over',
   failover: () => 'for the decision to fail over, and for the start of the copies',
   hardware: (play) =>
     play.strike.failure === 'host'
       ? `for the repair of ${play.strike.subject}${lengthOf(play, 'repair')}`
       : `for new hardware${lengthOf(play, 'replace')}`,
   containment: (play) => `for the attack to be contained${lengthOf(play, 'contain')}`,
-  restore: (play, cell) => `for the restore of ${machinesFor(play, cell)}, after all that comes before`,
-  installation: (play, cell) => `for ${machinesFor(play, cell)} to be installed anew, for lack of a copy`,
+  restore: (_, cell) => `for the restore of ${awaitedBy(cell)}, after all that comes before`,
+  installation: (_, cell) => `for ${awaitedBy(cell)} to be reinstalled, for lack of a copy`,
   staysDown: () => 'for a repair that the recovery plan does not find',
 };
 

@@ -30,9 +30,8 @@ const strandedHeadline = ([first, second]: readonly Column[]): string => {
     : `After ${phrase} ${fact}, and after ${otherPhrase} ${otherFact}.`;
 };
 
-const missText = (table: Continuity, cell: Cell): string => {
-  const { service, failure, misses, downtimeMs, lostWorkMs } = cell;
-  const allowed = table.services.find(({ name }) => name === service)!.allowed[failure];
+const missText = (cell: Cell): string => {
+  const { service, failure, misses, downtimeMs, lostWorkMs, allowed } = cell;
   const after = `After ${FAILURE_PHRASES[failure]}, ${service}`;
   if (downtimeMs === null) return `${after} stays down.`;
   return misses.downtime
@@ -64,7 +63,7 @@ export const headlineOf = (table: Continuity): Headline | null => {
     return { headline: strandedHeadline(stranding), cause: noCopyCause(table, strikes) };
   }
   const miss = costliestMiss(table);
-  if (miss) return { headline: missText(table, miss), cause: causeOf(table, miss) };
+  if (miss) return { headline: missText(miss), cause: causeOf(table, miss) };
   const [longest] = cells.toSorted((a, b) => b.downtimeMs! - a.downtimeMs!);
   const headline = cells.every(({ verdict }) => verdict === 'met')
     ? 'Every service meets its targets in all four failures.'

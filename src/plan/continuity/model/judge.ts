@@ -58,7 +58,7 @@ export const cellOf = (row: ServiceRow, strike: Strike, result: ServiceResult): 
   const isMissed = misses.downtime || misses.lostWork || result.downtimeMs === null;
   const judged = isMissed ? 'missed' : isJudged ? 'met' : 'unjudged';
   const verdict = result.lostWorkMs === null ? 'noCopy' : judged;
-  return { ...result, service: row.name, failure: strike.failure, strike, verdict, misses };
+  return { ...result, service: row.name, failure: strike.failure, strike, allowed, verdict, misses };
 };
 
 export const isMiss = ({ verdict }: Cell): boolean => verdict === 'missed' || verdict === 'noCopy';

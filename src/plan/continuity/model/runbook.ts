@@ -28,6 +28,8 @@ export type RunbookStep = {
   role: StepRole | null;
   owner: string | null;
   phone: string | null;
+  /** All that it works on, of which `text` names only the first. */
+  machines: string[];
   /** The services that are back with its end. */
   returns: Cell[];
 };
@@ -59,7 +61,7 @@ const ownStepsOf = ({ strike, steps }: Play, runbook: OwnRunbook): Unowned[] => 
     const fromMs = next[timing === 'last' ? 'last' : 'blocking'];
     const toMs = fromMs + minutes * MINUTE;
     if (timing !== 'alongside') next[timing] = toMs;
-    return { text, fromMs, toMs, isAssumed: false, own, role: null, returns: [] };
+    return { text, fromMs, toMs, isAssumed: false, own, role: null, machines: [], returns: [] };
   });
 };
 
@@ -89,9 +91,9 @@ export const runbookOf = (table: Continuity, strike: Strike, own: OwnRunbook = E
   const play = playIn(table, strike);
   const cells = cellsOfPlay(table.services, play);
   const simulated = foldedSteps(play.steps).map(
-    ({ text, fromMs, toMs, isAssumed, role, services }): Unowned => {
+    ({ text, fromMs, toMs, isAssumed, role, machines, services }): Unowned => {
       const returns = cells.filter(({ service }) => services.includes(service));
-      return { text, fromMs, toMs, isAssumed, own: null, role, returns };
+      return { text, fromMs, toMs, isAssumed, own: null, role, machines, returns };
     },
   );
   const steps = [...ownStepsOf(play, own), ...simulated]

@@ -6,7 +6,7 @@ const TEXTS = {
   restart: (machines: string) => `${machines} restart automatically`,
   failOver: (machines: string) => `Fail over ${machines}`,
   restore: (machines: string) => `Restore ${machines}`,
-  install: (machines: string) => `Install ${machines} anew`,
+  install: (machines: string) => `Reinstall ${machines}`,
 };
 
 export type MachineStepKind = keyof typeof TEXTS;

@@ -41,6 +41,8 @@ export type ServiceResult = {
   /** At the worst moment, just before the next copy. null: no copy survives. 0 after a crash: only unsaved work. */
   lostWorkMs: SimMs | null;
   waitsFor: Wait;
+  /** The last of its machines to come back. */
+  lastMachine: string | null;
 };
 
 /** `unjudged`: the service has no target for this failure. `noCopy` is a miss, with or without targets. */
@@ -51,6 +53,7 @@ export type Cell = ServiceResult & {
   service: string;
   failure: FailureKind;
   strike: Strike;
+  allowed: Allowed;
   verdict: Verdict;
   misses: { downtime: boolean; lostWork: boolean };
 };

@@ -1,10 +1,15 @@
 /** The words of the table, for the screen, the paper, the talk and the command line. */
 import { FAILURE_KINDS, type FailureKind } from '../../../simulation/domain/runbook/runbook.ts';
-import { MINUTE, type SimMs } from '../../../simulation/domain/units.ts';
+import { DAY, HOUR, MINUTE, type SimMs } from '../../../simulation/domain/units.ts';
 import { roundedTimeText, targetText } from '../../cost/model/cell-text.ts';
 import { isSameStrike, type Cell, type Column, type ServiceRow, type Strike, type Wait } from './table.ts';
 
-export const spanText = roundedTimeText;
+/** Keeps the hours beside days, because the restores that follow a long wait differ only in those. */
+export const spanText = (ms: SimMs, round = Math.round): string => {
+  if (ms < 2 * DAY) return roundedTimeText(ms);
+  const hours = round(ms / HOUR);
+  return `${Math.floor(hours / 24)} days${hours % 24 > 0 ? ` ${hours % 24} h` : ''}`;
+};
 
 /** For the middle of a sentence: `after ${…}`. */
 export const FAILURE_PHRASES: Record<FailureKind, string> = {
@@ -39,9 +44,11 @@ export const columnTitle = (column: Column | FailureKind): string => {
 const ASSUMED_WAITS: ReadonlySet<Wait> = new Set(['hardware', 'containment', 'installation']);
 
 /** A time that is mostly an assumption begins with `about`. */
-export const downtimeText = ({ downtimeMs, waitsFor }: Cell, about = '~'): string => {
+export const downtimeText = ({ downtimeMs, waitsFor, misses, allowed }: Cell, about = '~'): string => {
   if (downtimeMs === null) return 'never';
-  return (ASSUMED_WAITS.has(waitsFor) ? about : '') + spanText(downtimeMs);
+  // A time must not look like the target that it misses.
+  const isClose = misses.downtime && downtimeMs - allowed.downtimeMs! < HOUR;
+  return (ASSUMED_WAITS.has(waitsFor) ? about : '') + spanText(downtimeMs, isClose ? Math.ceil : Math.round);
 };
 
 const lossText = (cell: Cell, row: ServiceRow): string | null => {

@@ -11,6 +11,7 @@ import type { World } from '../../../simulation/engine/kernel/world.ts';
 import type { Assumption, PlayedStep, StepKind } from '../model/table.ts';
 import { limitText } from '../model/text.ts';
 import type { StagedFailure } from './stage.ts';
+import { recoveryTime } from '../../../simulation/domain/backup/recovery-times.ts';
 
 const ASSUMPTIONS = {
   serverStopsMinutes: ['A failed host is repaired in', MINUTE],
@@ -22,7 +23,7 @@ const ASSUMPTIONS = {
   attackNoticedHours: ['Ransomware is noticed after', HOUR],
   containHours: ['Containing it and reinstalling the hosts takes', HOUR],
   directoryRepairHours: ['Repairing the directory takes', HOUR],
-  installHours: ['Installing a machine anew takes', HOUR],
+  installHours: ['Reinstalling a machine takes', HOUR],
 } as const satisfies Partial<Record<FigureName, readonly [string, SimMs]>>;
 
 type Assumed = keyof typeof ASSUMPTIONS;
@@ -43,6 +44,22 @@ const replacementOf = ({ strike: { failure, subject } }: StagedFailure, isLocal:
     ? ['replace', 'Order and install new hosts and storage', 'supplier', 'siteDestroyedMinutes']
     : ['replace', `Order and install a replacement for ${subject}`, 'supplier', ofStorage];
 };
+
+/** A physical domain controller has no events of its own, so the length shows that it was reinstalled. */
+const directoryPhase = ({ money }: World, lengthMs: SimMs, isRestored: boolean): Phase =>
+  !isRestored && lengthMs >= recoveryTime(money, 'install')
+    ? [
+        'directory',
+        'Reinstall the directory: no copy is older than the break-in',
+        'administrator',
+        'installHours',
+      ]
+    : [
+        'directory',
+        'Recover the directory, and reset its passwords',
+        'administrator',
+        'directoryRepairHours',
+      ];
 
 /** Times count from the failure. A phase that the recovery did not need, or did not finish, is left out. */
 export const phasesOf = (
@@ -79,12 +96,11 @@ export const phasesOf = (
         happened('attackContained'),
       ),
       step(
-        [
-          'directory',
-          'Recover the directory, and reset its passwords',
-          'administrator',
-          'directoryRepairHours',
-        ],
+        directoryPhase(
+          before,
+          (happened('directoryRecovered') ?? 0) - (taken('recoverDirectory') ?? 0),
+          happened('directoryRepairing') !== undefined,
+        ),
         taken('recoverDirectory'),
         happened('directoryRecovered'),
       ),

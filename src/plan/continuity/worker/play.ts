@@ -26,12 +26,9 @@ export const playFailure = (world: World, failure: StagedFailure, rows: readonly
     strike: failure.strike,
     services: rows.map(({ name }): ServiceResult => {
       const { downtimeMs, worstLostWorkMs: lostWorkMs } = impacts.get(name)!;
-      if (lostWorkMs === null) return { downtimeMs, lostWorkMs, waitsFor: 'noCopy' };
-      return {
-        downtimeMs,
-        lostWorkMs,
-        waitsFor: downtimeMs === null ? 'staysDown' : (waits.get(name) ?? 'nothing'),
-      };
+      const { waitsFor = downtimeMs === null ? 'staysDown' : 'nothing', lastMachine = null } =
+        waits.get(name) ?? {};
+      return { downtimeMs, lostWorkMs, waitsFor: lostWorkMs === null ? 'noCopy' : waitsFor, lastMachine };
     }),
     steps,
     withoutCopy: machines.flatMap(({ vm, lostWorkMs }) => (lostWorkMs === null ? world.vms[vm].name : [])),

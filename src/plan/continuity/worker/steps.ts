@@ -13,6 +13,7 @@ import { machineStepText, type MachineStepKind } from '../model/step-text.ts';
 import type { Assumption, PlayedStep, ServiceRow, StepKind, Wait } from '../model/table.ts';
 import { assumptionOf, isFailover, phasesOf } from './phases.ts';
 import type { StagedFailure } from './stage.ts';
+import type { PlanStep } from '../../../simulation/domain/outages/recovery-plan.ts';
 
 /** The work that brought one machine back. Times count from the failure. */
 type Return = Pick<MachineOutcome, 'vm' | 'store'> & { kind: MachineStepKind; fromMs: SimMs; toMs: SimMs };
@@ -72,7 +73,15 @@ const assumptionFor = (world: World, { kind, store }: Return): Assumption | null
 };
 
 /** Machines that start together share a step. Restores follow each other, so their step ends with each service. */
-const machineSteps = (world: World, returns: readonly Return[], isLast: ReadonlySet<Return>) => {
+const machineSteps = (
+  world: World,
+  returns: readonly Return[],
+  isLast: ReadonlySet<Return>,
+  plan: readonly PlanStep[],
+) => {
+  const turns = new Map(
+    plan.flatMap(({ name, args }, i) => (name === 'failOverVm' ? [[world.vms[args.vm].name, i]] : [])),
+  );
   const stepOf = new Map<Return, PlayedStep>();
   const open = new Map<string, PlayedStep>();
   for (const one of returns) {
@@ -95,8 +104,10 @@ const machineSteps = (world: World, returns: readonly Return[], isLast: Readonly
     if (kind === 'restore' && isLast.has(one)) open.delete(key);
     else open.set(key, step);
   }
-  for (const step of new Set(stepOf.values()))
+  for (const step of new Set(stepOf.values())) {
+    step.machines.sort((a, b) => (turns.get(a) ?? 0) - (turns.get(b) ?? 0));
     step.text = machineStepText(step.kind as MachineStepKind, step.machines);
+  }
   return stepOf;
 };
 
@@ -135,6 +146,7 @@ export const readRecovery = (
     before,
     returns.filter((it) => !isOfDirectory(it)),
     new Set(back.flatMap(({ last }) => last ?? [])),
+    played.outcome.steps,
   );
   const steps = [...phases, ...new Set(stepOf.values())];
   const others: PlayedStep[] = [];
@@ -149,7 +161,12 @@ export const readRecovery = (
   }
   return {
     steps: [...others, ...steps].sort((a, b) => a.fromMs - b.fromMs || a.toMs - b.toMs),
-    waits: new Map(back.map(({ name, downtimeMs, last }) => [name, waitOf(last, phases, downtimeMs)])),
+    waits: new Map(
+      back.map(({ name, downtimeMs, last }) => [
+        name,
+        { waitsFor: waitOf(last, phases, downtimeMs), lastMachine: last ? before.vms[last.vm].name : null },
+      ]),
+    ),
   };
 };
 

@@ -67,7 +67,7 @@ describe('given the wholesaler', () => {
     ]);
     expect(headlineOf(table)).toEqual({
       headline: 'After ransomware no service comes back, and after a fire Files does not come back.',
-      cause: 'Both destroy the only backups, in NAS.',
+      cause: 'Both destroy the only backup store: NAS.',
     });
     const fates = table.copies.map((copy) => [
       copy.name,
@@ -121,8 +121,8 @@ describe('given the wholesaler', () => {
     ).toEqual([
       ['Decide to fail over', 0],
       ['Order and install new hosts and storage', 240],
-      [expect.stringMatching(/^Fail over .*SQL/), 0, 'Picking'],
-      [expect.stringMatching(/^Install .*RDS1.* anew$/), 336, 'Order entry'],
+      [expect.stringMatching(/^Fail over DC1, SQL, /), 0, 'Picking'],
+      [expect.stringMatching(/^Reinstall .*RDS1/), 336, 'Order entry'],
     ]);
     expect([stranded.map(({ service }) => service), helps?.kind]).toEqual([['Files'], 'cloud']);
     expect(withoutCopy).toContain('FILE');

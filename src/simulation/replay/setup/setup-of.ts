@@ -11,7 +11,7 @@ import { readSettings } from './read/settings.ts';
 import { withReferences } from './references.ts';
 import { withPossibleStart } from './start.ts';
 
-export type SetupOptions = {
+type SetupOptions = {
   /** Machines stay on their present hosts, and stay stopped if an administrator stopped them. */
   asPlaced?: boolean | undefined;
 };

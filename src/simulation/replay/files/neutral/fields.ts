@@ -28,7 +28,7 @@ const CHOICES: Partial<Record<string, RegExp>> = {
   source: /^(library|host)$/,
   cause: /^(kerberos|port)$/,
   nodes: /^[<>=]/,
-  machines: /^[<>=]/,
+  machines: /^([<>=]|(migrate|save)$)/,
   firstAt: CLOCK_PATTERN,
   from: CLOCK_PATTERN,
   to: CLOCK_PATTERN,

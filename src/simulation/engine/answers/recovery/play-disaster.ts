@@ -56,8 +56,9 @@ const failoverLossOf = (world: World, { replica, luns }: Machine, failsAt: SimMs
   if (!replication?.takenOver || replication.takenOver.at < failsAt || replication.skipped.includes(luns[0]))
     return null;
   const { currentTo, workLostMs } = replication.takenOver;
-  const cycleMs = replication.kind === 'scheduled' ? replication.intervalMinutes * MINUTE : 0;
-  return lossOf('failover', currentTo, workLostMs, currentTo + cycleMs - failsAt);
+  const nextCopyAt =
+    replication.kind === 'scheduled' ? currentTo + replication.intervalMinutes * MINUTE : failsAt;
+  return lossOf('failover', currentTo, workLostMs, nextCopyAt - failsAt);
 };
 
 /** A machine that still waits for its files at the end loses what its copy lacks, whenever it gets them. */

@@ -75,6 +75,8 @@ export class Room {
     const isOutside = isLockedOut(world, vm);
     if (isOutside || lacksHome(world, vm)) return this.#elsewhere(vm, fits, isOutside);
     const isAble = (host: HostId) =>
+      // Asked first, because the refusal for a stopped cluster diagnoses it, which is slow.
+      (vm.group === null || joinsClusterOn(world, host)) &&
       fits(host) &&
       checkHostInService(world, vm, host, vm.group !== null) === null &&
       (vm.group === null || isEligible(world, vm.group, world.hosts[host].node!)) &&

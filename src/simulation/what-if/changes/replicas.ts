@@ -29,6 +29,8 @@ export const addScenarioSite = (
   if (!scenario.sites?.length) {
     scenario.sites = [{ name: firstSite, fileServers: [] }];
     for (const it of [...scenario.hosts, ...scenario.arrays, ...outside]) it.site = firstSite;
+    for (const store of scenario.backupStores ?? [])
+      if (store.outside === false) Object.assign(store, { site: firstSite, outside: undefined });
   }
   const site = freeName(names.site, scenario.sites);
   scenario.sites.push({ name: site, fileServers: [] });

@@ -1,4 +1,5 @@
 /** Moves the user's work to a new import of the same files: first the company and the applied changes, then the actions. */
+import { storesFor } from '../../../../simulation/domain/setup/stores-for.ts';
 import { hardwareOf, withRetired } from '../../../../simulation/domain/targets/owned.ts';
 import type { NotApplicable } from '../../../../simulation/domain/replay/comparison.ts';
 import {
@@ -23,11 +24,13 @@ const isSuperseded = (fix: Fix, { assumptions = [] }: Scenario): boolean =>
       !answered && topic === fix.assumption.topic && cluster === fix.assumption.cluster,
   );
 
-/** Setup and an applied fix move services, figures and targets from the actions into the file. */
+/** Setup and an applied fix move services, figures, targets and backup stores from the actions into the file. */
 const withCompanyOf = (before: Scenario, imported: Scenario): Scenario => {
   const { services, money } = businessFor(imported, before);
+  const backupStores = storesFor(imported.vms, before);
   return {
     ...imported,
+    ...(backupStores.length > 0 && { backupStores }),
     ...storedTargets(before),
     ...(services && { services }),
     ...(money && { money: { ...money, sizedFor: undefined, ...imported.money } }),

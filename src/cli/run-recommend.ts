@@ -2,6 +2,7 @@
 
 import { amountText } from '../simulation/domain/business-figures/amount-text.ts';
 import { outcomeTimeText, noteText, targetText } from '../plan/cost/model/cell-text.ts';
+import { hasNoWayBack } from '../plan/cost/model/table.ts';
 import type { DesignColumn, Recommendation } from '../plan/cost/model/recommend.ts';
 import { PRESETS, TARGET_ROW_LABELS, TARGET_ROWS } from '../simulation/domain/targets/targets.ts';
 import { decisionOf, columnStatusText, costVerdictOf, type Decision } from '../plan/cost/model/text.ts';
@@ -27,7 +28,12 @@ const jsonOf = (column: DesignColumn, result: Recommendation): string => {
   const { name, caption, bill, missed, cells, design } = column;
   const failures = TARGET_ROWS.map((row) => {
     const { downtimeMs, lostWorkMs, assumed, cause } = cells[row]!;
-    return [row, { downtimeMs, lostWorkMs, assumed, cause: downtimeMs ? cause : undefined }] as const;
+    // JSON writes the endless times of a machine without a copy as null.
+    const noWayBack = hasNoWayBack(cells[row]!) || undefined;
+    return [
+      row,
+      { downtimeMs, lostWorkMs, noWayBack, assumed, cause: downtimeMs ? cause : undefined },
+    ] as const;
   });
   return JSON.stringify({
     name,

@@ -86,8 +86,15 @@ const design = entitySchema<DesignCost>()({
   meanYear: about(amount, 'Cost of failures in the average year'),
   badYear: about(amount, 'Cost of failures that one year in twenty exceeds'),
   failures: about(
-    z.array(z.object({ name: z.enum(RATE_NAMES), perYear: z.number(), loss: amount })),
-    'meanYear by kind of failure: how often it happens in the whole design, and what it loses in a year',
+    z.array(
+      z.object({
+        name: z.enum(RATE_NAMES),
+        perYear: z.number(),
+        loss: amount,
+        lacksCopy: z.boolean().optional(),
+      }),
+    ),
+    'meanYear by kind of failure: how often it happens in the whole design, and what it loses in a year. With lacksCopy, it destroys data that no backup has, and the loss is too low',
   ),
   nextDayRepair: about(amount, 'What downtime grows by if servers are repaired on the next business day'),
   nextDayCustomers: about(amount, 'The part of nextDayRepair that customers who leave cost'),

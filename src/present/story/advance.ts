@@ -10,17 +10,21 @@ import { toCondition, toTimedAction } from '../../simulation/scenario/parse.ts';
 import type { FieldPath } from '../../simulation/scenario/problems.ts';
 import { createPlayer, type Step } from '../../simulation/replay/play/player.ts';
 import type { WrittenScene } from './schema.ts';
-import { rebuildMsIn, type Take } from './take.ts';
+import { rebuildMsIn } from './rebuild.ts';
+import type { Take } from './take.ts';
 
 type Planned = { order: TimedAction; path: FieldPath };
 
-const agendaOf = ({ engine: { world }, given, money }: Take, { orders, repair, rebuild }: WrittenScene) => {
+const agendaOf = (
+  { engine: { world }, scenario, given, money }: Take,
+  { orders, repair, rebuild }: WrittenScene,
+) => {
   const agenda: Planned[] = orders.map((action, i) => ({
     order: { ...toTimedAction(action), at: world.now + action.at },
     path: ['orders', i],
   }));
   if (repair || rebuild) {
-    const waitMs = rebuild ? rebuildMsIn(world) : money!.repairMs;
+    const waitMs = rebuild ? rebuildMsIn(scenario) : money!.repairMs;
     const faults = [...given, ...agenda.map(({ order }) => order)].filter(
       (action) => action.do === 'injectFault',
     );

@@ -34,15 +34,18 @@ it('given the failover of the story, then the board has its figures, and the pri
   const [work, downtime, , price] = beats[4].board!.rows.map(({ cells }) => cells.map(({ value }) => value));
   expect([work, downtime, price]).toEqual([
     ['up to 24 h', '4 min 50 s'],
-    ['10 d', beats[2].figures[0].value],
+    ['10 days', beats[2].figures[0].value],
     [less, more].map(({ amount }) => roughText(amount, '$')),
   ]);
   expect(beats[4].screen).toContain(amountText(rough(more.amount) - rough(less.amount), '$'));
 });
 
-it('given ten days without the site, then they cost the same as in the talk, which has the same company', () => {
+it('given ten days without the site, then they cost as in the talk, which has the same company and restores for other hours', () => {
   const fire = played('ten-minutes-for-a-board').beats.find(({ title }) => title === 'Fire')!;
-  expect(played(ID).beats[4].board!.rows[2].cells[0].value).toBe(fire.figures[0].value);
+  const amountIn = (text: string) => Number(text.replaceAll(/\D/g, ''));
+  const own = amountIn(played(ID).beats[4].board!.rows[2].cells[0].value);
+  // Neither restores for longer than a working day, and the ten days have eight.
+  expect(Math.abs(own / amountIn(fire.figures[0].value) - 1)).toBeLessThan(1 / 8);
 });
 
 it('given no failover, then the board is a mistake', () => {

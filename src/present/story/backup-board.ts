@@ -1,19 +1,19 @@
 /**
- * The board that compares a story's failover to replicas with Cost's assumptions for a destroyed site that has only a
+ * The board that compares a story's failover to replicas with the recovery of a destroyed site that has only a
  * backup.
  */
 import { amountText, rough, roughText } from '../../simulation/domain/business-figures/amount-text.ts';
 import { ratesOf } from '../../simulation/domain/business-figures/figures.ts';
-import { HOUR } from '../../simulation/domain/units.ts';
 import { moneyIn } from '../../simulation/engine/business/figures/figures.ts';
 import { createEngine } from '../../simulation/engine/engine.ts';
 import type { World } from '../../simulation/engine/kernel/world.ts';
-import { formatDuration } from '../../lib/format/format.ts';
 import { yearlyPriceIn } from '../../plan/cost/worker/averages/plan.ts';
+import { worstOfRecovery } from '../../plan/risks/model/recovery.ts';
 import { oftenText, type BoardWithFinding } from './boards.ts';
 import { spokenTime } from './figures.ts';
 import { measured, siteLossIn } from './planned-figures.ts';
-import { rebuildMsIn, type Take } from './take.ts';
+import { rebuildOf } from './rebuild.ts';
+import type { Take } from './take.ts';
 
 /** Returns the yearly price without and with the hosts and clusters that hold only replicas. */
 const pricesOf = (world: World) => {
@@ -33,15 +33,15 @@ export const backupBoard = (take: Take): BoardWithFinding | null => {
   );
   if (hit.length === 0) return null;
   const money = moneyIn(world);
-  const rebuildMs = rebuildMsIn(world);
+  const { downtimeMs, lostWorkMs } = worstOfRecovery(rebuildOf(take.scenario));
   const from = Math.min(
     ...hit.map(({ outage, pastOutages }) => (outage ?? pastOutages.at(0))?.from ?? world.now),
   );
-  const waiting = siteLossIn(start, hit);
+  const waiting = siteLossIn(take, hit);
   const prices = pricesOf(start);
   const amount = (value: number) => amountText(value, money.currency);
   const played = (figure: string) => measured(figure, take, from).value;
-  const [interval, rebuild] = [spokenTime(money.backupHours * HOUR).value, formatDuration(rebuildMs)];
+  const [interval, rebuild] = [spokenTime(lostWorkMs).value, spokenTime(downtimeMs).value];
   const rows = [
     ['Work lost', `up to ${interval}`, played('workLost')],
     ['Downtime', rebuild, played('longest')],

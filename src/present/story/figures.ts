@@ -27,7 +27,7 @@ import { named } from '../../simulation/engine/checks/names.ts';
 import type { FieldPath } from '../../simulation/scenario/problems.ts';
 import { storyPartOf } from './parts.ts';
 import type { WrittenScene } from './schema.ts';
-import { rebuildMsIn, type Take } from './take.ts';
+import type { Take } from './take.ts';
 
 export type Measured = Omit<StoryFigure, 'label' | 'of'>;
 /** `since`: only outages that lasted beyond this time count. */
@@ -192,7 +192,7 @@ const FIGURES: Record<string, ((scope: Scope) => Measured) | null> = {
     return { amount, value: String(amount) };
   },
   repair: ({ money }) => spokenTime(money!.repairMs),
-  rebuild: ({ world }) => spokenTime(rebuildMsIn(world)),
+  rebuild: null,
   faultLasted: (scope) => spokenTime(faultLasted(scope)),
   price: null,
   cost: (scope) =>

@@ -24,7 +24,8 @@ import {
   type Scope,
 } from './figures.ts';
 import { storyPartOf } from './parts.ts';
-import { rebuildMsIn, type Take } from './take.ts';
+import { rebuildMsIn, rebuildOf } from './rebuild.ts';
+import type { Take } from './take.ts';
 import { liveMigrationMs } from './today.ts';
 
 /**
@@ -85,9 +86,13 @@ const price = (scope: Scope): number => {
 };
 
 /** What it costs if machines wait for their site to be rebuilt, calculated as in the table of Cost. */
-export const siteLossIn = (world: World, vms: readonly Pick<Vm, 'id'>[]): number => {
-  const ms = rebuildMsIn(world);
-  const down = vms.flatMap(({ id }) => (id in world.vms ? { vm: id, ms } : []));
+export const siteLossIn = ({ scenario, start }: Take, vms: readonly Pick<Vm, 'id'>[]): number => {
+  const { world } = start().engine;
+  const waits = new Map(rebuildOf(scenario).machines.map(({ name, downtimeMs }) => [name, downtimeMs]));
+  const down = vms.flatMap(({ id }) => {
+    const ms = waits.get(world.vms[id]?.name);
+    return ms ? { vm: id, ms } : [];
+  });
   return hoursLostIn(world)(down) * targetsIn(world).workingHour;
 };
 
@@ -97,7 +102,8 @@ const PLANNED: Record<PlannedFigure, (scope: Scope) => Measured> = {
     return ms === null ? { amount: 0, value: 'not possible' } : spokenTime(ms);
   },
   price: (scope) => money(scope, price(scope)),
-  costOfSiteLoss: (scope) => money(scope, rough(siteLossIn(scope.start().engine.world, scope.vms))),
+  rebuild: ({ scenario }) => spokenTime(rebuildMsIn(scenario)),
+  costOfSiteLoss: (scope) => money(scope, rough(siteLossIn(scope, scope.vms))),
   verdict,
 };
 

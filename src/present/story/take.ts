@@ -2,10 +2,7 @@
 import { newTally, type Tally } from '../../simulation/replay/conditions/tally.ts';
 import type { Scenario, TimedAction } from '../../simulation/domain/scenario.ts';
 import type { StoryAmounts } from '../../simulation/domain/replay/story.ts';
-import { MINUTE, type SimMs } from '../../simulation/domain/units.ts';
-import { moneyIn } from '../../simulation/engine/business/figures/figures.ts';
 import { createEngine, fork, type Engine } from '../../simulation/engine/engine.ts';
-import type { World } from '../../simulation/engine/kernel/world.ts';
 
 /** `given`: the actions so far, timed from the start of the datacenter. `start` returns the take before any of them. */
 export type Take = {
@@ -38,5 +35,3 @@ export const scenarioOfTake = ({ scenario, given, engine }: Take): Scenario => (
   expect: [],
   untilMs: engine.world.now,
 });
-
-export const rebuildMsIn = (world: World): SimMs => moneyIn(world).siteDestroyedMinutes * MINUTE;

@@ -67,7 +67,7 @@ it('given a target that no design meets, or none at all, then nothing is recomme
 it('given that the loss of the site is accepted, then the paper names its harm, and the price of avoiding it', () => {
   const result = recommend(table, wishing(PRESETS.standard.targets));
   const [site, ...others] = acceptedRisks(result.recommended!, result, 0);
-  expect([site.harm, others]).toEqual(['about 10 days down, and up to 24 h of work lost.', []]);
+  expect([site.harm, others]).toEqual(['about 10.1 days down, and up to 24 h of work lost.', []]);
   expect(site.otherwise).toMatch(/^For \$[\d,]+ more over three years, .*replica/);
 });
 
@@ -105,7 +105,7 @@ it.each([false, true])(
   (isOwned) => {
     const { detail } = decisionOf(recommend(table, wishing(PRESETS.critical.targets, isOwned)), 1_000)!;
     expect(detail).toMatch(
-      /losing the site would stop all machines for about 10 days, because no other site can run them \(\$[\d,]+ each time/,
+      /losing the site would stop all machines for about 10\.1 days, because no other site can run them \(\$[\d,]+ each time/,
     );
   },
 );
@@ -221,8 +221,8 @@ it('given any bill, then its printed amounts add up to the dollar', () => {
 
 it('given an outage of all machines, then its cost follows from the printed time and a whole percentage', () => {
   const { switch: short, site } = table.designs[0].outcomes;
-  // Ten days from a Tuesday have eight working days of nine hours.
-  const percent = (100 * (site!.workingHours - 72)) / 168;
+  // The printed 10.1 days from a Tuesday have eight working days of nine hours, and 2.4 h of the next.
+  const percent = (100 * (site!.workingHours - 74.4)) / 168;
   expect(short!.workingHours).toBeCloseTo(3.8);
   expect(percent).toBeCloseTo(Math.round(percent));
 });

@@ -73,6 +73,8 @@ export const saferIn = (
   bestOf(
     all.filter(
       (one) =>
-        one.missed.length === 0 && 2 * (one.cells[row]!.downtimeMs ?? Infinity) <= cells[row]!.downtimeMs!,
+        one.missed.length === 0 &&
+        Number.isFinite(one.cells[row]!.downtimeMs) &&
+        2 * one.cells[row]!.downtimeMs! <= cells[row]!.downtimeMs!,
     ),
   );

@@ -2,7 +2,7 @@
 
 import { formatQuantity } from '../../../lib/format/format.ts';
 import { DAY, HOUR, MINUTE, SECOND, type SimMs } from '../../../simulation/domain/units.ts';
-import type { FailureKind, FailureOutcome } from './table.ts';
+import { type FailureKind, type FailureOutcome, NO_WAY_BACK } from './table.ts';
 
 /** Never rounds down to a whole number, which could look like the target that the time misses. */
 const rounded = (ms: SimMs): [count: number, unit: SimMs, name: string] => {
@@ -31,11 +31,25 @@ export const targetText = (minutes: number | null): string => {
   return ms % DAY === 0 ? formatQuantity(ms / DAY, 'day') : roundedTimeText(ms);
 };
 
-/** `None`, `7 min`, `~9 h` or `Unknown`. In a sentence, pass `about ` to replace the "~". */
+/** `None`, `7 min`, `~9 h`, `No way back` or `Unknown`. In a sentence, pass `about ` to replace the "~". */
 export const outcomeTimeText = ({ downtimeMs, assumed }: FailureOutcome, about = '~'): string => {
   if (downtimeMs === null) return 'Unknown';
+  if (downtimeMs === NO_WAY_BACK) return 'No way back';
   return downtimeMs === 0 ? 'None' : (assumed.length > 0 ? about : '') + roundedTimeText(downtimeMs);
 };
+
+/** Completes "loses …": `24 h` or `all data`. */
+export const lostWorkText = (ms: SimMs): string => (ms === NO_WAY_BACK ? 'all data' : roundedTimeText(ms));
+
+/** Says how much saved work is lost, in a sentence; empty if none is. */
+export const lostWorkSentence = ({ lostWorkMs }: FailureOutcome): string => {
+  if (lostWorkMs === NO_WAY_BACK) return 'All their data is lost.';
+  return lostWorkMs > 0 ? `Up to ${roundedTimeText(lostWorkMs)} of saved work is lost.` : '';
+};
+
+/** Completes a sentence about a failure after which machines have no copy. */
+export const noWayBackText = ({ machines }: FailureOutcome): string =>
+  `no way back for ${formatQuantity(machines, 'machine')}`;
 
 /** The second line of a cell. */
 export const noteText = ({
@@ -44,10 +58,12 @@ export const noteText = ({
   overload,
   excess,
   isUpperBound,
+  lacksStore,
+  keepsData,
 }: FailureOutcome): string | null =>
-  lostWorkMs > 0 && !overload && !isUpperBound
-    ? `loses ${roundedTimeText(lostWorkMs)}`
-    : (note ?? excess?.note ?? null);
+  lostWorkMs > 0 && !overload && !isUpperBound && !lacksStore
+    ? `loses ${lostWorkText(lostWorkMs)}`
+    : (note ?? excess?.note ?? (keepsData ? 'keeps data' : null));
 
 /** As the subject or object of a sentence. */
 export const FAILURE_PHRASES: Record<FailureKind, string> = {

@@ -22,22 +22,25 @@ export const judgeOutcome = (outcome: FailureOutcome, targets: Targets | null): 
   const allowed = targets && targets[`${targetRowOf(outcome.kind)}Minutes`];
   if (targets === null || allowed === null)
     return { ...outcome, status: 'accepted', isTooLong: false, losesTooMuch: false, isTooFull: false };
-  const isTooLong = exceeds(outcome.downtimeMs, allowed);
+  const isTooLong = exceeds(outcome.lacksStore?.replaceMs ?? outcome.downtimeMs, allowed);
   const losesTooMuch = exceeds(outcome.lostWorkMs, targets.lostWorkMinutes);
   const isTooFull = exceeds(outcome.excess?.repairMs ?? null, allowed);
   const known = isTooLong || losesTooMuch || isTooFull ? 'missed' : 'met';
   return {
     ...outcome,
-    status: outcome.downtimeMs === null && !isTooFull ? 'unknown' : known,
+    status: outcome.downtimeMs === null && !isTooFull && !isTooLong ? 'unknown' : known,
     isTooLong,
     losesTooMuch,
     isTooFull,
   };
 };
 
+/** An unknown result may be worse than any time, but not than having no way back. */
+const severityOf = ({ downtimeMs }: FailureOutcome): number => downtimeMs ?? Number.MAX_VALUE;
+
 /** Returns the outcome with the longest outage, combined with the largest lost work and any excess of the others. */
 export const worstOutcomeOf = (outcomes: readonly FailureOutcome[]): FailureOutcome => ({
-  ...outcomes.reduce((a, b) => ((b.downtimeMs ?? Infinity) > (a.downtimeMs ?? Infinity) ? b : a)),
+  ...outcomes.reduce((a, b) => (severityOf(b) > severityOf(a) ? b : a)),
   lostWorkMs: Math.max(...outcomes.map(({ lostWorkMs }) => lostWorkMs)),
   ...outcomes.flatMap(({ excess }) => (excess ? { excess } : [])).at(0),
 });

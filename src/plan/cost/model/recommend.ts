@@ -218,15 +218,15 @@ const longestStep = ({ cells, missed }: DesignColumn): number =>
 
 /**
  * Returns a design with the present hosts that is cheaper than the best, and misses only targets whose result the files
- * leave unknown. That is no reason to buy other hosts.
+ * leave unknown, or any design that lacks only a backup store. That is no reason to buy other hosts.
  */
 export const untestedIn = (all: readonly DesignColumn[]): DesignColumn | null => bestOf(allUntestedIn(all));
 
 const allUntestedIn = (all: readonly DesignColumn[]): DesignColumn[] => {
   const best = bestOf(all)!;
   const cheaper = best.missed.length === 0 ? all.filter(({ bill }) => bill.total < best.bill.total) : [];
-  return cheaper.filter(
-    ({ design, missed, cells }) => design.clusters && missed.every((row) => cells[row]!.status === 'unknown'),
+  return cheaper.filter(({ design, missed, cells }) =>
+    missed.every((row) => cells[row]!.status === 'unknown' && (design.clusters ?? cells[row]!.lacksStore)),
   );
 };
 

@@ -6,11 +6,11 @@ import { termText } from '../../../simulation/domain/business-figures/plan-text.
 
 import { capitalizeFirst } from '../../risks/model/page/wording.ts';
 import { designPhraseOf, rivalOf, saferIn } from './alternatives.ts';
-import { outcomeTimeText, roundedTimeText } from './cell-text.ts';
+import { noWayBackText, outcomeTimeText, roundedTimeText } from './cell-text.ts';
 import { fallbackFor } from './conditions.ts';
 import { type DesignColumn, type Recommendation } from './recommend.ts';
 import { retainingText } from './replacing.ts';
-import type { FailureOutcome } from './table.ts';
+import { type FailureOutcome, hasNoWayBack } from './table.ts';
 import {
   TARGET_ROW_LABELS,
   TARGET_ROWS,
@@ -29,6 +29,18 @@ const otherwiseText = (row: TargetRow, column: DesignColumn, result: Recommendat
   return `For ${more} more over ${termText(result)}, ${designPhraseOf(better, result)} would ${effect}.`;
 };
 
+/** `cost`: of the downtime, or 0 to leave it out. */
+const harmText = (outcome: FailureOutcome, cost: number, currency: string): string => {
+  const { downtimeMs, lostWorkMs, lacksStore } = outcome;
+  if (downtimeMs === null) return `the result is unknown${lacksStore ? ' without a backup store' : ''}.`;
+  if (hasNoWayBack(outcome)) return `${noWayBackText(outcome)}, because ${outcome.cause}.`;
+  const down = sentences(
+    `${outcomeTimeText(outcome, 'about ')} down`,
+    cost >= 1 && `(${roughText(cost, currency)})`,
+  );
+  return `${down}${lostWorkMs > 0 ? `, and up to ${roundedTimeText(lostWorkMs)} of work lost` : ''}.`;
+};
+
 export const acceptedRisks = (
   column: DesignColumn,
   result: Recommendation,
@@ -37,15 +49,18 @@ export const acceptedRisks = (
   TARGET_ROWS.flatMap((row) => {
     const [cell, title] = [column.cells[row]!, TARGET_ROW_LABELS[row]];
     if (cell.status !== 'accepted' || cell.downtimeMs === 0) return [];
-    if (cell.downtimeMs === null) return { title, harm: 'the result is unknown.', otherwise: '' };
-    const cost = row === 'patching' ? 0 : cell.workingHours * workingHour;
-    const down = sentences(
-      `${outcomeTimeText(cell, 'about ')} down`,
-      cost >= 1 && `(${roughText(cost, result.currency)})`,
-    );
-    const lost = cell.lostWorkMs > 0 ? `, and up to ${roundedTimeText(cell.lostWorkMs)} of work lost` : '';
-    return { title, harm: `${down}${lost}.`, otherwise: otherwiseText(row, column, result) };
+    const harm = harmText(cell, row === 'patching' ? 0 : cell.workingHours * workingHour, result.currency);
+    return { title, harm, otherwise: cell.downtimeMs === null ? '' : otherwiseText(row, column, result) };
   });
+
+/** Returns what ransomware does to a design. Its time is that of the servers alone, so it is a minimum. */
+const attackRisks = ({ outcomes }: DesignColumn['design']) => {
+  const attack = outcomes.site?.attack;
+  if (!attack || attack.downtimeMs === 0) return [];
+  const isTimed = attack.downtimeMs !== null && !hasNoWayBack(attack);
+  const harm = isTimed ? `the servers alone are ${harmText(attack, 0, '')}` : harmText(attack, 0, '');
+  return [{ title: 'Ransomware', harm }];
+};
 
 const UNTESTED = { pool: 'a damaged pool', array: 'an array that loses its data', local: 'a failed restore' };
 
@@ -53,7 +68,8 @@ const UNTESTED = { pool: 'a damaged pool', array: 'an array that loses its data'
  * Returns the risks outside the targets, which cover one failure at a time. Replicas do not start automatically, so two
  * nodes with replicas are still a pair.
  */
-export const untargetedRisks = ({ design: { hosts, hasCluster, shape, clusters = [] } }: DesignColumn) => {
+export const untargetedRisks = ({ design }: DesignColumn) => {
+  const { hosts, hasCluster, shape, clusters = [] } = design;
   const hasReplicas = hosts > 2 && hasCluster && hosts - (shape.replicaHosts ?? 0) === 2;
   const pair = {
     title: `Both ${hasReplicas ? 'nodes' : 'hosts'} fail, or one while the other is patched`,
@@ -67,9 +83,10 @@ export const untargetedRisks = ({ design: { hosts, hasCluster, shape, clusters =
       : `${isPair ? 'other ' : ''}double failures, `;
   return [
     ...(isPair ? [pair] : []),
+    ...attackRisks(design),
     {
       title: 'Outside our targets',
-      harm: `${hosts > 2 ? double : ''}ransomware, ${clusters.length > 1 ? 'storage that loses data' : UNTESTED[shape.storage]}, and application faults.`,
+      harm: `${hosts > 2 ? double : ''}${clusters.length > 1 ? 'storage that loses data' : UNTESTED[shape.storage]}, and application faults.`,
     },
   ];
 };

@@ -6,7 +6,7 @@ import { listed } from '../../../simulation/domain/text/listed.ts';
 import { MINUTE } from '../../../simulation/domain/units.ts';
 import { capitalizeFirst } from '../../risks/model/page/wording.ts';
 import { designPhraseOf } from './alternatives.ts';
-import { outcomeTimeText, FAILURE_PHRASES, roundedTimeText } from './cell-text.ts';
+import { outcomeTimeText, FAILURE_PHRASES, lostWorkText } from './cell-text.ts';
 import { bestOf, type DesignColumn, type Recommendation } from './recommend.ts';
 import {
   FAILURES,
@@ -73,11 +73,11 @@ const NOTICEABLE = 5 * MINUTE;
 const waitsForSite = ({ assumed }: FailureOutcome): boolean => assumed.includes('siteDestroyedMinutes');
 
 const setbackText = (after: FailureOutcome, before: FailureOutcome): string | [] => {
-  if (after.downtimeMs === null || before.downtimeMs === null) return [];
   // The accepted risk or the target gives the figures.
   if (waitsForSite(after) && !waitsForSite(before)) return 'no second site';
+  if (after.downtimeMs === null || before.downtimeMs === null) return [];
   return after.downtimeMs > before.downtimeMs + Math.max(NOTICEABLE, before.downtimeMs / 10)
-    ? `${FAILURE_PHRASES[after.kind]} (${outcomeTimeText(after, '')}, now ${outcomeTimeText(before, '').toLowerCase()})`
+    ? `${FAILURE_PHRASES[after.kind]} (${outcomeTimeText(after, '').toLowerCase()}, now ${outcomeTimeText(before, '').toLowerCase()})`
     : [];
 };
 
@@ -107,7 +107,7 @@ const lossText = (chosen: DesignColumn, yours: DesignColumn): string[] =>
     .slice(0, 1)
     .map(
       ([after, { lostWorkMs }]) =>
-        `lost work after ${FAILURE_PHRASES[after.kind]} (${roundedTimeText(after.lostWorkMs)}, now ${lostWorkMs > 0 ? roundedTimeText(lostWorkMs) : 'none'})`,
+        `lost work after ${FAILURE_PHRASES[after.kind]} (${lostWorkText(after.lostWorkMs)}, now ${lostWorkMs > 0 ? lostWorkText(lostWorkMs) : 'none'})`,
     );
 
 /**

@@ -1,6 +1,7 @@
 /** The designs with their prices and simulated failures. Nothing here depends on the targets or on the cost of an hour. */
 
 import { sumOf } from '../../../lib/format/numbers.ts';
+import type { BackupStore } from '../../../simulation/domain/backup/stores.ts';
 import type { ClusterOs } from '../../../simulation/domain/versions/cluster-os.ts';
 import type {
   DesignName,
@@ -21,18 +22,24 @@ export type FailureKind = (typeof FAILURES)[number];
 
 export const targetRowOf = (kind: FailureKind): TargetRow => (kind === 'switch' ? 'host' : kind);
 
+/** The downtime and the lost work of a machine that has no copy left. It exceeds every target, and is never printed. */
+export const NO_WAY_BACK: SimMs = Infinity;
+
+export const hasNoWayBack = ({ downtimeMs }: Pick<FailureOutcome, 'downtimeMs'>): boolean =>
+  downtimeMs === NO_WAY_BACK;
+
 /** What the worst single failure of a kind does to the machine that it hits hardest. */
 export type FailureOutcome = {
   kind: FailureKind;
-  /** Null: unknown, for the reason in `note`. */
+  /** Null: unknown, for the reason in `note`. May be `NO_WAY_BACK`. */
   downtimeMs: SimMs | null;
   /** The most saved work that any failure of this kind loses. */
   lostWorkMs: SimMs;
   /** The assumed repair or reaction times within `downtimeMs`. Any entry marks the downtime as assumed. */
   assumed: FigureName[];
-  /** How many machines go down. */
+  /** How many machines go down, or have no way back. */
   machines: number;
-  /** The outage's cost, in working hours with all machines down, if it begins on a Tuesday morning. */
+  /** The outage's cost, in working hours with all machines down, if it begins on a Tuesday morning. 0 without an end. */
   workingHours: number;
   /** The machines restart, but need this share of the remaining processors. That counts as down until the repair. */
   overload?: number;
@@ -45,6 +52,15 @@ export type FailureOutcome = {
   isUpperBound?: true;
   /** What the imported files lack, if that leaves the downtime unknown. */
   gap?: InventoryGap;
+  /**
+   * Machines need a backup, and the datacenter names no store, as a file from before the stores does. That leaves the
+   * downtime unknown, but no store could make it less than `replaceMs`.
+   */
+  lacksStore?: { replaceMs: SimMs };
+  /** An array is down until its repair, and keeps its data. */
+  keepsData?: true | undefined;
+  /** Only with `site`: what ransomware does to the same design. It has no row and no target. */
+  attack?: FailureOutcome | undefined;
   /** A few words for the table cell, such as "one switch". */
   note: string | null;
   /** Completes "because …". With several clusters, `cluster` is the one that fails. */
@@ -261,6 +277,8 @@ export type DesignTable = {
   isComplete: boolean;
   /** Something is broken now, and the table describes the repaired datacenter. */
   isRepaired?: boolean;
+  /** The backup stores that the user has not confirmed. */
+  assumedStores?: Pick<BackupStore, 'everyHours' | 'restoreMBs'>[];
   /** Why a standard design or a fix could not be built. */
   leftOut?: string[];
 };

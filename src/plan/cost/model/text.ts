@@ -6,7 +6,7 @@ import { amountText, roughText } from '../../../simulation/domain/business-figur
 import { termText } from '../../../simulation/domain/business-figures/plan-text.ts';
 import { listed } from '../../../simulation/domain/text/listed.ts';
 import { designPhraseOf, rivalOf, worstMissedCell } from './alternatives.ts';
-import { outcomeTimeText, FAILURE_PHRASES, targetText, roundedTimeText } from './cell-text.ts';
+import { outcomeTimeText, FAILURE_PHRASES, noWayBackText, targetText, roundedTimeText } from './cell-text.ts';
 import type { JudgedOutcome } from './judge.ts';
 import { retainedHostsText, stepsText } from './names.ts';
 import { findOutFor, orderHeadline, orderSteps, unjudgedHostsText, type OrderStep } from './order.ts';
@@ -19,7 +19,7 @@ import {
   RETAINABLE_ASSETS,
   type TargetRow,
 } from '../../../simulation/domain/targets/targets.ts';
-import { replacesHosts, regroupingsOf } from './table.ts';
+import { hasNoWayBack, replacesHosts, regroupingsOf } from './table.ts';
 import { upgradingText } from './upgrade.ts';
 
 export type CostVerdict = { headline: string; detail: string };
@@ -42,7 +42,7 @@ export const columnStatusText = (column: DesignColumn, result: Recommendation): 
 export const worstOutage = (column: DesignColumn, workingHour: number) => {
   const outcome = playedIn(column)
     .filter(({ downtimeMs }) => downtimeMs)
-    .toSorted((a, b) => b.workingHours - a.workingHours)
+    .toSorted((a, b) => +hasNoWayBack(b) - +hasNoWayBack(a) || b.workingHours - a.workingHours)
     .at(0);
   return outcome
     ? { outcome, phrase: FAILURE_PHRASES[outcome.kind], cost: outcome.workingHours * workingHour }
@@ -92,6 +92,8 @@ const unmetText = (cell: JudgedOutcome, row: TargetRow, { targets }: Recommendat
 const impactText = (cell: JudgedOutcome, all: number): string => {
   const failure = FAILURE_PHRASES[cell.kind];
   if (cell.isTooFull && !cell.isTooLong) return `${failure} would leave ${cell.excess!.text}`;
+  if (cell.lacksStore) return `${failure} would destroy machines that have no backup store`;
+  if (hasNoWayBack(cell)) return `${failure} would leave ${noWayBackText(cell)}, because ${cell.cause}`;
   if (cell.downtimeMs === null) return `the result of ${failure} is unknown`;
   if (!cell.isTooLong) return `${failure} would cost ${roundedTimeText(cell.lostWorkMs)} of work`;
   const [where, time] = [cell.cluster ? ` of ${cell.cluster}` : '', outcomeTimeText(cell, 'about ')];
@@ -195,7 +197,7 @@ const headlineOf = (best: DesignColumn, result: Recommendation): string => {
  * still be compared by price.
  */
 const undecided = (closest: DesignColumn, result: Recommendation): CostVerdict => {
-  const { kind, note } = closest.cells[closest.missed[0]]!;
+  const { kind, note, lacksStore } = closest.cells[closest.missed[0]]!;
   // Licenses and migration are priced by the machine.
   const hasAllMachines = !closest.design.clusters?.some(({ margin }) => margin?.memory.share === null);
   const isComparable =
@@ -204,7 +206,10 @@ const undecided = (closest: DesignColumn, result: Recommendation): CostVerdict =
     result.columns.every(({ missed }) => missed.join() === closest.missed.join());
   return {
     headline: `The result of ${FAILURE_PHRASES[kind]} is unknown: ${note}.`,
-    detail: `Nothing is recommended. ${isComparable ? platformText(closest, result) : 'See Risks for what is missing.'}`,
+    detail: sentences(
+      'Nothing is recommended.',
+      isComparable ? platformText(closest, result) : !lacksStore && 'See Risks for what is missing.',
+    ),
   };
 };
 

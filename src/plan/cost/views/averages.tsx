@@ -21,6 +21,8 @@ const ofDisasters = ({ failures }: DesignCost): number =>
     sumOf(failures, ({ name, loss }) => (name === 'siteDestroyed' || name === 'allSites' ? loss : 0)),
   );
 
+const lacksCopy = ({ failures }: DesignCost): boolean => failures.some((it) => it.lacksCopy);
+
 const breakEvenText = (pair: Pair, plan: CostPlan): string => {
   const { extraPerYear, avoidedHours, keptCustomers, perWorkingHour } = breakEvenBetween(...pair, plan);
   const amount = (value: number) => roughText(Math.abs(value), plan.currency);
@@ -48,7 +50,9 @@ function Balance({ pair, plan }: { pair: Pair; plan: CostPlan & PlanText }) {
     ...(plan.workingHour > 0
       ? [
           row('Loss from ordinary failures', (design) => amount(design.meanYear - ofDisasters(design))),
-          row('Loss from rare disasters', (design) => amount(ofDisasters(design))),
+          row('Loss from rare disasters', (design) =>
+            lacksCopy(design) ? 'No way back' : amount(ofDisasters(design)),
+          ),
           row('Loss from patching', ({ restarts }) => amount(restarts / plan.years)),
         ]
       : []),
@@ -56,7 +60,11 @@ function Balance({ pair, plan }: { pair: Pair; plan: CostPlan & PlanText }) {
   return (
     <>
       <FigureTable title="In the average year" heads={pair.map(({ name }) => name)} rows={rows} />
-      <p>{breakEvenText(pair, plan)}</p>
+      <p>
+        {breakEvenText(pair, plan)}
+        {pair.some(lacksCopy) &&
+          ' Data that no backup store has would be lost for good. No amount includes that.'}
+      </p>
       <p className="cost-assumed">
         {plan.workingHour > 0
           ? workingHourText(plan)

@@ -4,9 +4,9 @@
  */
 import type { ReactNode } from 'react';
 import { FIGURES } from '../../../simulation/domain/business-figures/figures.ts';
-import { outcomeTimeText, roundedTimeText } from '../model/cell-text.ts';
+import { lostWorkSentence, noWayBackText, outcomeTimeText, roundedTimeText } from '../model/cell-text.ts';
 import type { DesignColumn } from '../model/recommend.ts';
-import { targetRowOf, type DesignCandidate, type FailureOutcome } from '../model/table.ts';
+import { hasNoWayBack, targetRowOf, type DesignCandidate, type FailureOutcome } from '../model/table.ts';
 import { TARGET_ROW_LABELS } from '../../../simulation/domain/targets/targets.ts';
 import type { RisksJob } from '../../risks/model/analysis.ts';
 import { formatCount, formatQuantity } from '../../../lib/format/format.ts';
@@ -38,6 +38,7 @@ const resultText = (outcome: FailureOutcome): string => {
   const { downtimeMs, machines, note } = outcome;
   const cause = note ? ` (${note})` : '';
   if (downtimeMs === null) return `the result is unknown${cause}`;
+  if (hasNoWayBack(outcome)) return `${noWayBackText(outcome)}, because ${outcome.cause}`;
   if (outcome.overload)
     return `the virtual machines restart, but overload the processors for ${outcomeTimeText(outcome, 'about ')}${cause}`;
   if (downtimeMs === 0) return `no virtual machine goes down${cause}`;
@@ -45,14 +46,15 @@ const resultText = (outcome: FailureOutcome): string => {
 };
 
 export function CellDialog({ job, money, column, outcome, draw, onAssumptions, onClose }: CellDialogProps) {
-  const { shown, assumed, lostWorkMs, kind, excess } = outcome;
+  const { shown, assumed, keepsData, kind, excess } = outcome;
   const result = (
     <>
       <strong>
         {column.name}: {resultText(outcome)}.
       </strong>
       {excess && ` That leaves ${excess.text}.`}
-      {lostWorkMs > 0 && ` Up to ${roundedTimeText(lostWorkMs)} of saved work is lost.`}
+      {keepsData && ' The array keeps its data.'}
+      {outcome.lostWorkMs > 0 && ` ${lostWorkSentence(outcome)}`}
       {assumed.map((name) => ` ${FIGURES[name].label}: ${formatCount(money[name])}.`)}{' '}
       {assumed.length > 0 && <LinkButton onClick={onAssumptions}>Change the assumed times.</LinkButton>}
     </>

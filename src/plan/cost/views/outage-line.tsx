@@ -3,6 +3,8 @@ import type { ReactNode } from 'react';
 import { roughText } from '../../../simulation/domain/business-figures/amount-text.ts';
 import { HOUR_ORIGIN_LABELS } from '../../../simulation/domain/business-figures/hour-text.ts';
 import { referenceIn } from '../model/recommend.ts';
+import { noWayBackText } from '../model/cell-text.ts';
+import { hasNoWayBack } from '../model/table.ts';
 import { worstOutage } from '../model/text.ts';
 import { formatCount } from '../../../lib/format/format.ts';
 import type { ComparedDesigns } from './compared.ts';
@@ -16,6 +18,8 @@ function Outage({ decision, workingHour }: ComparedDesigns) {
     worstOutage(column, workingHour),
     recommended ? '' : ` with ${column.design.phrase}`,
   ];
+  if (worst && hasNoWayBack(worst.outcome))
+    return `${worst.phrase} leaves ${noWayBackText(worst.outcome)}${whose}, which no amount expresses.`;
   if (workingHour === 0) return 'what would an outage cost you? Enter your figure.';
   if (!worst) return `no outage is known${whose}.`;
   return (

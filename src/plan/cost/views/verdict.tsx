@@ -7,6 +7,7 @@ import { Button } from '../../../console/ui/controls/button.tsx';
 import { LinkButton } from '../../../console/ui/controls/link-button.tsx';
 import type { Action } from '../../../console/ui/menus/action.ts';
 import { PlanHeadline } from '../../components/plan-page/plan-page.tsx';
+import { StoreOffer } from '../../inventory-facts/views/store-offer.tsx';
 import { verdictSoFar } from './so-far.ts';
 
 type VerdictProps = {
@@ -39,6 +40,7 @@ export function Verdict({ decision, action, onQuote }: VerdictProps) {
             <LinkButton onClick={onQuote}>Enter your renewal quote</LinkButton>
           </>
         )}
+        <StoreOffer />
       </PlanHeadline>
     </div>
   );

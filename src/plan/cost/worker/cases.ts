@@ -59,7 +59,10 @@ export const casesOf = ({ world, imported }: Testbed, kind: UnplannedFailureKind
   const all = realCases(singleCases(world).cases, world, evidence).cases.filter(
     (one) => KINDS[kind].includes(one.kind) && !isPartOfLocalDisks(one),
   );
-  return Array.from(Map.groupBy(all, (one) => likenessOf(world, one)).values(), ([one]) =>
-    one.kind === 'drive' ? withAllDrives(world, one) : one,
-  );
+  return Array.from(Map.groupBy(all, (one) => likenessOf(world, one)).values(), ([one]) => {
+    if (one.kind === 'drive') return withAllDrives(world, one);
+    // An array is repaired with its data. A host's own disks are replaced.
+    const isDestroyed = one.kind === 'array' && isOfLocalDisks(world, one);
+    return isDestroyed ? { ...one, faults: [{ ...one.faults[0], fault: 'arrayDestroyed' }] } : one;
+  });
 };

@@ -2,6 +2,7 @@
 import { hasRealNames } from '../../../simulation/domain/import/real-names.ts';
 import type { Scenario, ScenarioServer, ScenarioVm } from '../../../simulation/domain/scenario.ts';
 import { businessFor } from '../../../simulation/domain/setup/business-for.ts';
+import { storesFor } from '../../../simulation/domain/setup/stores-for.ts';
 import { HOUR } from '../../../simulation/domain/units.ts';
 import type { WorkloadVm } from './machines.ts';
 
@@ -52,6 +53,7 @@ export const companyIn = (setup: Scenario): Scenario => {
     expect: [],
     guestClusters,
     servers,
+    backupStores: storesFor(vms, setup),
     ...businessFor({ vms, guestClusters, servers }, setup),
     ...(customers && { customers }),
     ...(runbook && { runbook }),

@@ -35,14 +35,26 @@ describe('three hosts with one switch and one array', () => {
   const outcomesOf = (id: string) => table.designs.find((it) => it.id === id)!.outcomes;
 
   it('given one host instead, then each failure lasts until its repair, and a loss of disks goes back to the backup', () => {
+    const { vms } = createEngine(threeHosts()).world;
+    const usedMiB = sumOf(
+      Object.values(vms).flatMap(({ disks }) => disks),
+      ({ usedMB }) => usedMB,
+    );
+    // The assumed store restores 100 MB/s. Hosts and guests start within minutes.
+    const restoredAfter = (waitMs: number) =>
+      expect.toSatisfy((ms: number) => {
+        const startMs = ms - waitMs - ((usedMiB * 1.048_576) / 100) * 1_000;
+        return startMs > 0 && startMs < 10 * MINUTE;
+      }) as number;
     expect(outcomesOf('host')).toMatchObject({
       host: { downtimeMs: 9 * HOUR, lostWorkMs: 0, workingHours: expect.closeTo(9) as number },
-      storage: { downtimeMs: 16 * HOUR, lostWorkMs: DAY },
-      site: { downtimeMs: 10 * DAY, lostWorkMs: DAY },
+      storage: { downtimeMs: restoredAfter(16 * HOUR), lostWorkMs: DAY },
+      site: { downtimeMs: restoredAfter(10 * DAY), lostWorkMs: DAY },
       patching: { downtimeMs: 10 * MINUTE, assumed: ['restartMinutes'] },
     });
     expect(outcomesOf('standby').storage).toMatchObject({
-      lostWorkMs: MINUTE / 2,
+      // One cycle, and its transfer.
+      lostWorkMs: expect.toSatisfy((ms: number) => ms >= MINUTE / 2 && ms < MINUTE) as number,
       assumed: ['standbyMinutes'],
     });
   });

@@ -8,6 +8,7 @@ import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import { type FailureOutcome, targetRowOf } from '../model/table.ts';
 import { staysDown } from '../../risks/model/analysis.ts';
 import type { FixCandidate, Fix } from '../../../simulation/domain/replay/applied-change.ts';
+import { waitsForRepair } from '../model/remaining.ts';
 import { named } from '../../../simulation/engine/checks/names.ts';
 import { MEMORY_SHARES, unplacedMachinesIn, settingsFor } from '../../risks/worker/candidates.ts';
 import { revised } from '../../risks/worker/fixes.ts';
@@ -232,9 +233,7 @@ export function* fixCandidatesFor(
   const { each, testbed } = yield* withSettings(played, variants);
   const ofHosts = each.filter(({ kind }) => targetRowOf(kind) === 'host');
   const ofParts = each.filter(({ kind, shown }) => kind === 'storage' && shown?.failure.kind !== 'array');
-  const ofSites = each.filter(
-    ({ kind, assumed }) => kind === 'site' && assumed.includes('siteDestroyedMinutes'),
-  );
+  const ofSites = each.filter((outcome) => outcome.kind === 'site' && waitsForRepair(outcome));
   const isOneSite = Object.keys(testbed.world.sites).length < 2;
   const replicaSites = can(versionIn(testbed.world), 'replica')
     ? [fixCandidateOf({ kind: 'replicaSite' })]

@@ -1,27 +1,30 @@
-/** The outcomes of the Cost table's failures. The engine plays each; machines that stay down wait for an assumed repair. */
+/**
+ * The outcomes of the Cost table's failures. The engine plays each. Machines that stay down wait for an assumed repair,
+ * or after a disaster for what the recovery plan does.
+ */
 
 import { vmsLackingCapacity } from '../../../simulation/domain/import/evidence.ts';
 import type { ImportEvidence } from '../../../simulation/domain/import/evidence.ts';
 import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
-import type { FigureName, Money } from '../../../simulation/domain/business-figures/money.ts';
+import { figureMs } from '../../../simulation/domain/business-figures/figures.ts';
+import type { FigureName } from '../../../simulation/domain/business-figures/money.ts';
 import type { Vm } from '../../../simulation/domain/records/virtual-machines.ts';
 import { runToCompletion } from '../../../lib/slices.ts';
 import { worstOutcomeOf } from '../model/judge.ts';
 import { type FailureKind, FAILURES, type FailureOutcome, type FailureOutcomes } from '../model/table.ts';
-import { HOUR, MINUTE, SECOND, type SimMs } from '../../../simulation/domain/units.ts';
+import { MINUTE } from '../../../simulation/domain/units.ts';
 import { staysDown, type CaseKind, type CaseCell, type ImportFindings } from '../../risks/model/analysis.ts';
 import { blindSpots, gapsOfHa, type InventoryGap, verdictScopeOf } from '../../risks/model/gaps.ts';
 import { figuresIn } from '../../../simulation/engine/business/figures/figures.ts';
-import { replicatedLuns } from '../../../simulation/engine/hardware/array-pair.ts';
 import { copy } from '../../../simulation/engine/kernel/copy.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { formatPercent } from '../../../lib/format/format.ts';
 import type { Origins } from '../../risks/worker/imported.ts';
 import { Testbed } from '../../risks/worker/testbed.ts';
-import { hasUsableReplica } from '../../years/worker/replicas.ts';
 import { onLocalDisks } from './baseline.ts';
 import { assumes } from './invented.ts';
 import { casesOf, isOfLocalDisks } from './cases.ts';
+import { attackOutcome, ofUnsimulatedDisks, withLostData } from './destruction.ts';
 import { hoursLostIn } from './hours-lost.ts';
 import { busyIn } from './load.ts';
 import { patch } from './patching.ts';
@@ -37,8 +40,6 @@ const REPAIRS: Partial<Record<CaseKind, FigureName>> = {
   path: 'networkPathMinutes',
   array: 'arrayFailsMinutes',
   controller: 'controllerFailsMinutes',
-  drive: 'localDisksMinutes',
-  site: 'siteDestroyedMinutes',
   maintenance: 'restartMinutes',
 };
 
@@ -87,30 +88,13 @@ const unharmed = (kind: FailureKind): FailureOutcome => ({
   shown: null,
 });
 
-/**
- * Returns the most work that a machine loses, as a span of time. A failed array keeps its data; a lost site or a host's
- * failed disks do not.
- */
-const lostWorkMs = (world: World, { failure, cell }: Shown, down: readonly Vm[], money: Money): SimMs => {
-  const [{ site }] = failure.faults;
-  const backupMs = money.backupHours * HOUR;
-  const destroys =
-    failure.kind === 'site' ||
-    failure.kind === 'drive' ||
-    (failure.kind === 'array' && isOfLocalDisks(world, failure));
-  const lostBy = (vm: Vm) =>
-    vm.luns.map((lun) => {
-      const { id, site: own, replication } = world.arrays[world.luns[lun].array];
-      if (site !== undefined && own !== null && world.sites[own].name !== site) return 0;
-      if (replication?.suspended === false && replicatedLuns(world, id).includes(lun))
-        return replication.kind === 'scheduled' ? replication.intervalMinutes * MINUTE : 0;
-      const isSpared =
-        hasUsableReplica(world, vm.id) &&
-        (failure.kind !== 'site' || world.hosts[vm.replica!.host].site !== own);
-      return isSpared ? vm.replica!.frequencySeconds * SECOND : backupMs;
-    });
-  const { workLostMs = 0, missingDisks } = cell.failover ?? {};
-  return Math.max(workLostMs, missingDisks ? backupMs : 0, ...new Set(destroys ? down.flatMap(lostBy) : []));
+/** Returns the assumed time until the part that fails is repaired, or after a disaster replaced. */
+const repairOf = (world: World, failure: Shown['failure']): FigureName => {
+  if (failure.kind === 'site') return 'siteDestroyedMinutes';
+  if (failure.kind === 'drive') return 'arrayReplaceHours';
+  return failure.kind === 'array' && isOfLocalDisks(world, failure)
+    ? 'localDisksMinutes'
+    : REPAIRS[failure.kind]!;
 };
 
 /** Returns a function that turns a played case into an outcome. */
@@ -121,9 +105,8 @@ const readerOf = (testbed: Testbed, kind: FailureKind) => {
   return (shown: Shown): FailureOutcome => {
     const { failure, cell } = shown;
     if (cell.verdict === 'unknown') return { ...unharmed(kind), downtimeMs: null, note: 'not played' };
-    const isLocal = failure.kind === 'array' && isOfLocalDisks(world, failure);
-    const repair = isLocal ? 'localDisksMinutes' : REPAIRS[failure.kind]!;
-    const repairMs = Math.round(money[repair] * MINUTE);
+    const repair = repairOf(world, failure);
+    const repairMs = figureMs(money, repair);
     // A machine moves twice: off the patched node, and then back or off the next one.
     const moves = kind === 'patching' ? 2 : 1;
     const timeOf = ({ downtimeMs }: CaseCell['applications'][number]) =>
@@ -132,14 +115,15 @@ const readerOf = (testbed: Testbed, kind: FailureKind) => {
     const waits = hit.some(staysDown);
     const down = cell.machines.filter(staysDown).map(({ name }) => vms.get(name)!);
     const busy = waits || hit.length === 0 || kind === 'patching' ? 0 : busyAfter(failure);
-    const reaction = isLocal || kind === 'host' ? 'standbyMinutes' : 'siteDecisionMinutes';
+    const reaction =
+      repair === 'localDisksMinutes' || kind === 'host' ? 'standbyMinutes' : 'siteDecisionMinutes';
     const longestMs = [...hit, ...(cell.frozen ?? [])].reduce((max, one) => Math.max(max, timeOf(one)), 0);
     const some =
       down.length > 0 && down.length < cell.machines.length ? `${down.length} of ${vms.size} machines` : null;
-    return {
+    const outcome: FailureOutcome = {
       kind,
       downtimeMs: longestMs,
-      lostWorkMs: kind === 'patching' ? 0 : lostWorkMs(world, shown, down, money),
+      lostWorkMs: cell.failover?.workLostMs ?? 0,
       assumed: waits ? [repair] : cell.failover ? [reaction] : [],
       machines: down.length || cell.machines.length,
       workingHours: hoursLost(cell.machines.map((one) => ({ vm: vms.get(one.name)!.id, ms: timeOf(one) }))),
@@ -147,19 +131,23 @@ const readerOf = (testbed: Testbed, kind: FailureKind) => {
       cause: causeOf(shown, waits),
       ...(Object.keys(world.clusters).length > 1 && failure.cluster && { cluster: failure.cluster }),
       shown,
-      ...(busy > 1 && {
-        downtimeMs: Math.max(longestMs, repairMs),
-        assumed: [repair],
-        overload: busy,
-        cause: 'the other nodes lack cores',
-        note: `${formatPercent(busy)} busy`,
-      }),
     };
+    const withLosses = withLostData(testbed, outcome, repair);
+    return busy > 1 && Number.isFinite(withLosses.downtimeMs)
+      ? {
+          ...withLosses,
+          downtimeMs: Math.max(longestMs, repairMs),
+          assumed: [repair],
+          overload: busy,
+          cause: 'the other nodes lack cores',
+          note: `${formatPercent(busy)} busy`,
+        }
+      : withLosses;
   };
 };
 
 const untilRepair = (world: World, down: readonly Vm[], repair: FigureName): Partial<FailureOutcome> => {
-  const ms = Math.round(figuresIn(world)[repair] * MINUTE);
+  const ms = figureMs(figuresIn(world), repair);
   const workingHours = hoursLostIn(world)(down.map(({ id }) => ({ vm: id, ms })));
   return { downtimeMs: ms, assumed: [repair], machines: down.length, workingHours };
 };
@@ -265,9 +253,9 @@ const beyondPlay = (
   const exposed = vms.filter((vm) => local.has(vm.name) && isServing(vm) && !vm.replica);
   if (kind === 'storage' && exposed.length > 0)
     return {
-      ...untilRepair(world, exposed, 'localDisksMinutes'),
-      lostWorkMs: figuresIn(world).backupHours * HOUR,
       cause: 'they are on local disks',
+      keepsData: undefined,
+      ...ofUnsimulatedDisks(world, exposed),
     };
   if (kind === 'storage' && shows('mirrored') && assumed.includes('arrayFailsMinutes'))
     return { note: 'without the mirror', isUpperBound: true };
@@ -325,11 +313,8 @@ export function* playing(
     yield;
   }
   const worst = worstIn(testbed, kind, each, false);
-  if (
-    kind === 'storage' ||
-    kind === 'site' ||
-    !testbed.imported?.evidence.some(({ topic }) => topic === 'vmware')
-  )
+  if (kind === 'site') return { worst: { ...worst, attack: attackOutcome(testbed, unharmed(kind)) }, each };
+  if (kind === 'storage' || !testbed.imported?.evidence.some(({ topic }) => topic === 'vmware'))
     return { worst, each };
   const staying = kind === 'switch' ? each : stayingOnVmware(testbed, each, read);
   return { worst: { ...worst, onVmware: worstIn(testbed, kind, staying, true) }, each };

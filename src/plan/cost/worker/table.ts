@@ -105,7 +105,7 @@ export class DesignComparison {
   readonly #setup: Scenario;
   readonly #open: BuiltDesign;
   readonly #baseline: Baseline;
-  readonly #facts: Pick<DesignTable, 'demand' | 'licenses' | 'isRepaired'>;
+  readonly #facts: Pick<DesignTable, 'demand' | 'licenses' | 'isRepaired' | 'assumedStores'>;
   readonly #build: ReturnType<typeof builderFor>;
   readonly #entries: Entry[] = [];
   readonly #leftOut = new Set<string>();
@@ -134,6 +134,9 @@ export class DesignComparison {
       demand: demandIn(world, imported),
       licenses: ownedLicenseText(baseline.owned, baseline.pricing),
       isRepaired,
+      assumedStores: Object.values(world.stores).flatMap(({ assumed, everyHours, restoreMBs }) =>
+        assumed ? { everyHours, restoreMBs } : [],
+      ),
     };
     this.#add('yours', this.#open);
     this.#build = builderFor(world, this.#setup, imported, cache);

@@ -37,7 +37,7 @@ const ifSoText = (analysis: Analysis, topic: AssumptionTopic): string => {
     cell.machines.filter(staysDown),
   );
   const [largest = []] = lost.toSorted((a, b) => b.length - a.length);
-  const loss = topic === 'site' ? 'a power cut' : 'the loss of an array';
+  const loss = topic === 'site' ? 'a fire' : 'the loss of an array';
   return largest.length === 0 ? '' : `If so, ${stayDownText(largest.map(({ name }) => name))} after ${loss}.`;
 };
 

@@ -35,11 +35,15 @@ const UNUSED_REPLICA =
 const OF_SITE = 'A synchronous copy of the disks in another site would help.';
 const OF_ONLY_SITE =
   'Only a second site would help, with its own nodes and a copy of the disks. The sample datacenter "Four nodes in two sites" shows one.';
-const GENERATOR = 'A generator would cover a power cut, but is not simulated.';
+const NOT_REPLICATED =
+  'Other virtual machines have a replica, and these have none. Replicate them too, to a host that has the memory and the space. Guest clusters and pass-through disks cannot be replicated.';
 const LEFT_BEHIND = 'A virtual machine that is not highly available does not follow a failover.';
 
-/** `array`: the disks of all virtual machines that stay down are copied to another array. `replica`: some have a replica. */
-export type Copies = 'array' | 'replica' | null;
+/**
+ * The copies of the virtual machines that stay down. `array`: all their disks are copied to another array. `replica`: some
+ * have a replica. `ofOthers`: only other machines have one. `burnt`: their only disks are destroyed with a site.
+ */
+export type Copies = 'array' | 'replica' | 'ofOthers' | 'burnt' | null;
 
 export const riskAdviceFor = (
   { kind: lost, faults: [{ fault }] }: FailureCase,
@@ -47,6 +51,7 @@ export const riskAdviceFor = (
   copies: Copies,
 ): string => {
   if (copies === 'replica' && (lost === 'site' || lost === 'array')) return UNUSED_REPLICA;
+  if (copies === 'ofOthers' && (lost === 'site' || lost === 'array')) return NOT_REPLICATED;
   const hasCopy = copies === 'array';
   const ofDisks = (some: readonly DownReason[], help: string) =>
     sentences(
@@ -54,7 +59,9 @@ export const riskAdviceFor = (
       hasCopy && some.some((it) => !it.isHighlyAvailable) && LEFT_BEHIND,
     );
   if (fault === 'arrayDown') return ofDisks(reasons, `${OF_ARRAY} ${REPLICA}`);
-  if (fault === 'sitePowerLoss') return sentences(OF_ONLY_SITE, REPLICA, GENERATOR);
+  if (fault === 'datacenterDestroyed') return sentences(OF_ONLY_SITE, REPLICA);
+  if (copies === 'burnt' || (lost === 'site' && reasons.every(({ kind }) => kind === 'filesLost')))
+    return ofDisks(reasons, OF_SITE);
   const all = [...Map.groupBy(reasons, ({ kind }) => kind)].map(([kind, some]) =>
     kind === 'site' ? ofDisks(some, OF_SITE) : byReason(some.flatMap(({ vms }) => vms).length === 1)[kind],
   );

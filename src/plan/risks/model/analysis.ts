@@ -7,12 +7,14 @@ import type { Assumption, AssumptionTopic } from '../../../simulation/domain/imp
 import type { ImportEvidence, EvidenceTopic } from '../../../simulation/domain/import/evidence.ts';
 import type { SavedHistory } from '../../../simulation/domain/replay/comparison.ts';
 import type { Fault, FaultKind } from '../../../simulation/domain/faults.ts';
-import type { HostId, SiteId, VmId } from '../../../simulation/domain/ids.ts';
+import type { HostId } from '../../../simulation/domain/ids.ts';
+import type { PlanAction } from '../../../simulation/domain/outages/recovery-plan.ts';
 import type { NamedFaultFields, TimedAction } from '../../../simulation/domain/scenario.ts';
 import type { Watch } from '../../../lib/watch.ts';
 import type { CopyLoss } from '../../../simulation/domain/array-replication/loss.ts';
 import type { SimMs } from '../../../simulation/domain/units.ts';
 import type { AppliedChange, FixCandidate } from '../../../simulation/domain/replay/applied-change.ts';
+import type { DisasterRecovery } from './recovery.ts';
 
 /** In the order in which they are played and listed. */
 export const CASE_KINDS = [
@@ -52,10 +54,7 @@ export const isSingle = ({ kind }: Pick<FailureCase, 'kind'>): boolean =>
 export type CaseStep = { at: SimMs } & (
   | { name: 'injectFault'; args: { fault: Fault } }
   | { name: 'evacuateNode' | 'shutDownHost'; args: { host: HostId } }
-  | { name: 'turnOffVm' | 'reconnectVm'; args: { vm: VmId } }
-  | { name: 'failOverSite'; args: { site: SiteId; to: SiteId | null; forced: boolean; updateDns: boolean } }
-  | { name: 'updateSiteAddresses'; args: { site: SiteId } }
-  | { name: 'failOverVm'; args: { vm: VmId; point: number; start: boolean } }
+  | PlanAction
 );
 
 /** `downtimeMs` counts from the failure; null: the item stays down. */
@@ -108,6 +107,8 @@ export type CaseCell = {
   /** Why machines stay down, the highly available ones first. */
   reasons: DownReason[];
   failover?: ManualFailover;
+  /** After a disaster: the whole way back. All other fields end before anything is replaced or restored. */
+  recovery?: DisasterRecovery;
   /** What is unusual about the play, in whole sentences. */
   remark: string | null;
   /** The assumptions of an import that the verdict depends on. */

@@ -102,7 +102,7 @@ const CAVEATS: Record<AssumptionTopic, { concerns: AppliesTo } & ({ assumed: str
 
 /**
  * Returns the unanswered assumptions that a case depends on. `clusters`: those that the case can affect; null for all.
- * The loss of all power depends only on the site.
+ * The loss of the whole site depends only on the site.
  */
 export const caveatsOf = (
   assumptions: readonly Assumption[],
@@ -112,7 +112,9 @@ export const caveatsOf = (
 ): AssumptionTopic[] => [
   ...new Set(
     assumptions
-      .filter(({ topic, answered }) => !answered && (faults[0].fault !== 'sitePowerLoss' || topic === 'site'))
+      .filter(
+        ({ topic, answered }) => !answered && (faults[0].fault !== 'datacenterDestroyed' || topic === 'site'),
+      )
       .filter((it) => it.cluster === undefined || clusters === null || clusters.includes(it.cluster))
       .flatMap(({ topic }) => (CAVEATS[topic].concerns(kind, outcome) ? topic : [])),
   ),

@@ -93,7 +93,7 @@ const ofOthers = (analysis: Analysis): string => {
 export const manualText = (cells: readonly (CaseCell | null)[]): string => {
   const all = cells.flatMap((cell) => cell?.failover ?? []);
   const ofSites = cells.flatMap((it) =>
-    it?.machines.length && it.orders.some((action) => 'fault' in action && action.fault === 'siteLoss')
+    it?.machines.length && it.orders.some((action) => 'fault' in action && action.fault === 'siteDestroyed')
       ? it
       : [],
   );

@@ -13,6 +13,7 @@ import {
   type CaseKind,
 } from './analysis.ts';
 import type { CaseCell, DownedItem, ManualFailover, DownReason, CaseVerdict } from './analysis.ts';
+import { recoveryText } from './recovery.ts';
 
 export const KIND_LABELS: Record<CaseKind, string> = {
   host: 'Host',
@@ -107,6 +108,7 @@ export const caseCellText = ({
   applications,
   failover,
   frozen,
+  recovery,
   remark,
 }: CaseCell): string => {
   const down = (isProtected: boolean) =>
@@ -121,6 +123,7 @@ export const caseCellText = ({
     frozen && frozenText(frozen, machines.length > 0),
     ...applications.map(downedApplicationText),
     failover && !failover.missingDisks && failoverText(failover),
+    recovery && [...machines, ...applications].some(staysDown) && recoveryText(recovery),
     remark,
   );
 };

@@ -8,6 +8,7 @@ import type { TileId } from '../model/page/tiles.ts';
 import { LinkButton } from '../../../console/ui/controls/link-button.tsx';
 import { Folds, type Fold } from '../../components/plan-page/folds.tsx';
 import { PlanHeadline } from '../../components/plan-page/plan-page.tsx';
+import { StoreOffer } from '../../inventory-facts/views/store-offer.tsx';
 import type { MarkedMapProps } from '../../components/risk-marks/marks.ts';
 import { RiskTiles } from '../../components/risk-tiles/risk-tiles.tsx';
 import type { FixControls } from './applying.tsx';
@@ -93,6 +94,7 @@ export function RiskBoard({
             )}
           </>
         )}
+        <StoreOffer />
       </PlanHeadline>
       <div className="risks-top" data-outdated={isOutdated || undefined}>
         {isListed && (

@@ -3,7 +3,6 @@ import { CLUSTER_RESILIENCY, isolationMs } from '../../../simulation/domain/clus
 import { CHANGES, type Change, type ChangeKind } from '../../../simulation/domain/replay/changes.ts';
 import type { ImportEvidence } from '../../../simulation/domain/import/evidence.ts';
 import { HOST_RESERVE_MB, vmMemoryMB } from '../../../simulation/domain/hosts/memory.ts';
-import type { LunId } from '../../../simulation/domain/ids.ts';
 import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
 import type { Cluster } from '../../../simulation/domain/records/failover-cluster.ts';
 import type { Host } from '../../../simulation/domain/records/hardware.ts';
@@ -162,11 +161,19 @@ const candidateOf = (
     : [{ kind, changes, size: SIZES[kind] + nodes * (MEMORY_SHARES[kind] ?? 0) }];
 };
 
+export const hasArrayCopy = ({ arrays, luns }: World, vm: Vm): boolean =>
+  vm.luns.every((lun) => arrays[luns[lun].array].replication !== null);
+
+/** Whether a machine's files are destroyed with a site and its array has no copy. No node or vote can then start it. */
+export const burnsWith = (world: World, { faults: [{ fault, site }] }: FailureCase, vm: Vm): boolean =>
+  fault === 'siteDestroyed' &&
+  !hasArrayCopy(world, vm) &&
+  vm.luns.some((lun) => world.sites[world.arrays[world.luns[lun].array].site!]?.name === site);
+
 /** Proposes a replica site, unless the disks already have a copy to fail over to. */
 const replicaFor = (world: World, one: FailureCase, down: readonly Vm[]): CandidateChange[] => {
-  const isCopied = (lun: LunId) => world.arrays[world.luns[lun].array].replication !== null;
   const helps = (vm: Vm) =>
-    !vm.replica && !vm.luns.every(isCopied) && can(versionOn(world, vm.lastHost), 'replica');
+    !vm.replica && !hasArrayCopy(world, vm) && can(versionOn(world, vm.lastHost), 'replica');
   return (one.kind === 'site' || one.kind === 'array') && down.some(helps)
     ? candidateOf(world, 'replicaSite', one, down)
     : [];
@@ -174,7 +181,7 @@ const replicaFor = (world: World, one: FailureCase, down: readonly Vm[]): Candid
 
 /** No change of the cluster helps if an array or the only site is lost. */
 const isBeyondCluster = ({ faults: [{ fault }] }: FailureCase): boolean =>
-  fault === 'arrayDown' || fault === 'sitePowerLoss';
+  fault === 'arrayDown' || fault === 'arrayDestroyed' || fault === 'datacenterDestroyed';
 
 /** Returns the cluster's machines that run in reality but did not fit on the imported hosts. */
 export const unplacedMachinesIn = (evidence: readonly ImportEvidence[], { cluster }: FailureCase): string[] =>
@@ -240,7 +247,8 @@ export const candidatesFor = (
   // An import's array and site are assumed, and need no fix until the user confirms them.
   const isAssumed = assumptions.some(({ topic, answered }) => topic === one.kind && !answered);
   const replica = isAssumed ? [] : replicaFor(world, one, downWith(reasons));
-  if (isBeyondCluster(one)) return replica;
+  const isAllBurnt = reasons.length > 0 && downWith(reasons).every((vm) => burnsWith(world, one, vm));
+  if (isBeyondCluster(one) || isAllBurnt) return replica;
   const isForGuests = named(world, 'networks', String(one.faults[0].network))?.purpose === 'guest';
   const spares = (BY_CASE[one.kind] ?? []).filter((kind) => isForGuests || kind !== 'teamedAdapters');
   const kinds = new Set([...spares, ...reasons.flatMap(({ kind }) => BY_REASON[kind] ?? [])]);

@@ -25,7 +25,7 @@ const partOf = ({ kind, cluster, hosts, subject, faults: [{ network, array }] }:
 const sharesOf = (one: FailureCase, cell: CaseCell, place: number): Share[] => {
   const { fault } = one.faults[0];
   const isWithHost = ({ kind }: DownReason) =>
-    fault === 'nodePowerLoss' || (fault === 'siteLoss' && kind === 'notClustered');
+    fault === 'nodePowerLoss' || (fault === 'siteDestroyed' && kind === 'notClustered');
   const apart = cell.reasons.filter((reason) => !reason.isHighlyAvailable && isWithHost(reason));
   const reasons = cell.reasons.filter((reason) => !apart.includes(reason));
   const applications = cell.applications.filter(staysDown).map(({ name }) => name);

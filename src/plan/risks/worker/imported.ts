@@ -252,7 +252,7 @@ export const realCases = (
     if (kind === 'path')
       return withPaths.has(cluster!) || !evidence.some((it) => it.topic === 'pool' && it.cluster === cluster);
     if (kind === 'array' && has('mirrored')) return false;
-    return !pools.has(String(array)) && !(fault === 'sitePowerLoss' && has('several-sites'));
+    return !pools.has(String(array)) && !(fault === 'datacenterDestroyed' && has('several-sites'));
   };
   const notes = [
     pools.size > 0 && 'Storage on drives inside the hosts is not simulated, so no failure of it is played.',

@@ -1,7 +1,6 @@
 /** Finds the smallest change, or set of changes, that removes a risk, by replaying its cases with each. */
 import { isolationMs } from '../../../simulation/domain/clusters/resiliency.ts';
 import { sentences } from '../../../simulation/domain/diagnosis/wording.ts';
-import type { LunId } from '../../../simulation/domain/ids.ts';
 import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
 
 import { stopOf } from '../../../simulation/domain/outages/freezes.ts';
@@ -19,6 +18,8 @@ import type { FixCandidate } from '../../../simulation/domain/replay/applied-cha
 import { named } from '../../../simulation/engine/checks/names.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import {
+  burnsWith,
+  hasArrayCopy,
   hostsFor,
   candidatesFor,
   fitsFor,
@@ -133,12 +134,13 @@ const isWorthMore = ({ candidates, before }: Attempt, miss: Miss): boolean => {
   );
 };
 
-const copiesOf = ({ vms, luns, arrays }: World, reasons: readonly DownReason[]): Copies => {
-  const names = new Set(reasons.flatMap((it) => it.vms));
-  const down = Object.values(vms).filter(({ name }) => names.has(name));
-  const isCopied = (lun: LunId) => arrays[luns[lun].array].replication !== null;
-  if (down.length > 0 && down.every((vm) => vm.luns.every(isCopied))) return 'array';
-  return down.some(({ replica }) => replica) ? 'replica' : null;
+const copiesOf = (world: World, { goal, reasons }: Miss): Copies => {
+  const [all, names] = [Object.values(world.vms), new Set(reasons.flatMap((it) => it.vms))];
+  const down = all.filter(({ name }) => names.has(name));
+  if (down.length > 0 && down.every((vm) => hasArrayCopy(world, vm))) return 'array';
+  if (down.some(({ replica }) => replica)) return 'replica';
+  if (all.some(({ replica }) => replica)) return 'ofOthers';
+  return down.length > 0 && down.every((vm) => burnsWith(world, goal.one, vm)) ? 'burnt' : null;
 };
 
 /**
@@ -224,7 +226,7 @@ export const findRemedy = (
     found: null,
     tried,
     advice: sentences(
-      riskAdviceFor(last.goal.one, last.reasons, copiesOf(world, last.reasons)),
+      riskAdviceFor(last.goal.one, last.reasons, copiesOf(world, last)),
       whyNoNode !== undefined && `Another node could not be tested. ${whyNoNode}`,
     ),
   };

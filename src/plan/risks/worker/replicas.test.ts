@@ -88,16 +88,21 @@ it('given a host without a cluster and with replicas, then Risks fails over afte
   expect(costOf(scenario, 'serverStops').downtimeMs / HOUR).toBeCloseTo(caseLossOf(cell).longestMs / HOUR, 1);
 });
 
-it('given a replica that lacks a disk, then its site is not survived, the disk is named first, and Cost goes back to the backup', () => {
+it('given a replica that lacks a disk, then its array is not survived, the disk is named first, and Cost goes back to the backup', () => {
   const scenario = structuredClone(SAMPLE);
   const [vm] = scenario.vms;
   vm.disks = [{ type: 'fixed' }, { type: 'fixed', name: 'Data', sizeMB: 1_024 }];
   vm.replica!.excludedDisks = ['Data'];
   const analysis = singlesOf(scenario);
-  const cell = cellOf(analysis, 'Site A');
+  // After a fire, the plan restores the whole machine instead.
+  expect(cellOf(analysis, 'Site A').recovery!.machines[0]).toMatchObject({
+    name: vm.name,
+    lostWorkMs: 24 * HOUR,
+  });
+  const cell = cellOf(analysis, 'the array SAN-A');
   expect(verdictLabel(cell)).toBe('Disk lost');
   expect(caseCellText(cell).split('.')[0]).toContain(`loses the whole disk Data of ${vm.name}, and`);
-  expect(risksHeadlineOf(analysis)).toMatch(/not survive .*Site A.* A failover loses the whole disk Data/);
+  expect(risksHeadlineOf(analysis)).toMatch(/not survive .*SAN-A.* A failover loses the whole disk Data/);
   expect(costOf(scenario, 'sitePower').lostMs / HOUR).toBeCloseTo(12, 1);
 });
 
@@ -200,10 +205,13 @@ it('given replicas and four power losses a year at each site, then each year fai
 });
 
 it('given a destroyed site, then only the host with a replica is back within minutes, and is the rival only of two sites', () => {
-  const plan = planIn(createEngine(only(small('2022'), 'siteDestroyed', 1)).world)!;
+  const scenario = { ...small('2022'), backupStores: [{ name: 'Backup' }] };
+  const plan = planIn(createEngine(only(scenario, 'siteDestroyed', 1)).world)!;
   const [standby, replica] = [designIn(plan, 'standby'), designIn(plan, 'replica')];
   // A domain controller more, and no port for a second switch.
-  expect([standby.downtimeMs, replica.hardware - standby.hardware]).toEqual([240 * HOUR, 5_000 - 250]);
+  expect(replica.hardware - standby.hardware).toBe(5_000 - 250);
+  // The new hardware takes 240 h, and two small machines are restored within the hour.
+  expect(Math.floor(standby.downtimeMs / HOUR)).toBe(240);
   expect(replica.running - standby.running).toBeGreaterThan(3 * 12_000);
   expect(replica.downtimeMs).toBeLessThan(15 * MINUTE);
   expect(plan.breakEvens[0].against).not.toBe('replica');

@@ -85,6 +85,7 @@ const ofArrays = ({ arrays }: World): Part[] =>
       ),
     ]);
 
+/** A site is destroyed, which includes all that a power cut does. One that has no power now is not played. */
 const ofSites = (world: World): Part[] => {
   const sites = Object.values(world.sites);
   if (sites.length === 0)
@@ -92,7 +93,7 @@ const ofSites = (world: World): Part[] => {
       part(
         'site',
         'the whole site',
-        { fault: 'sitePowerLoss' },
+        { fault: 'datacenterDestroyed' },
         checkFault(world, { kind: 'sitePowerLoss' }) === null,
       ),
     ];
@@ -101,7 +102,7 @@ const ofSites = (world: World): Part[] => {
       part(
         'site',
         /\bsite\b/i.test(name) ? name : `the site ${name}`,
-        { fault: 'siteLoss', site: name },
+        { fault: 'siteDestroyed', site: name },
         !down,
       ),
     ),

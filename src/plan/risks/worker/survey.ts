@@ -18,7 +18,7 @@ import { hasReplicas } from '../../../simulation/engine/manage/replica/ends.ts';
 import { sourcesIn } from '../../../simulation/engine/hardware/array-pair.ts';
 
 const ONLY_AFTER_LOSSES =
-  'An administrator fails over only after the loss of a site, an array or a host without a cluster. Where copies are sent at intervals, that loss comes just before one arrives.';
+  'An administrator fails over only after the loss of a site, an array or a host without a cluster. Where copies are sent at intervals, that loss is judged just before one arrives.';
 
 /** `at` is the analyzed moment. */
 export const surveyOf = ({ world, imported, origins }: Testbed, at: SimMs, singlesOnly: boolean): Survey => {

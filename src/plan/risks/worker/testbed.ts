@@ -1,5 +1,6 @@
 /** Plays cases on copies of one datacenter. */
 
+import { isDisaster } from '../../../simulation/domain/faults/disaster-faults.ts';
 import type { GuestClusterId, VmId } from '../../../simulation/domain/ids.ts';
 import { stopOf } from '../../../simulation/domain/outages/freezes.ts';
 import type { Cluster } from '../../../simulation/domain/records/failover-cluster.ts';
@@ -29,6 +30,7 @@ import { sumOf } from '../../../lib/format/numbers.ts';
 import { affectedClusters } from './affected.ts';
 import { LossBound } from './bound.ts';
 import { Branch, RefusedActionError, type AvailabilityGap } from './branch.ts';
+import { answerDisaster } from './disasters.ts';
 import { evidenceOfPart, importedIn, faultsNoticedAt, withCauses, type Origins } from './imported.ts';
 import { beginMaintenance } from './maintenance.ts';
 import { isHighlyAvailable, downReasonsOf } from './reasons.ts';
@@ -70,7 +72,9 @@ const notPlayed = (at: SimMs, remark: string): CaseCell => ({
 /** A fix may have added a site to a datacenter that had none. The loss of the whole site is then that of the first. */
 const faultsIn = ({ sites }: World, { faults }: FailureCase): FailureCase['faults'] => {
   const first = Object.values(sites).at(0);
-  return first && faults[0].fault === 'sitePowerLoss' ? [{ fault: 'siteLoss', site: first.name }] : faults;
+  return first && faults[0].fault === 'datacenterDestroyed'
+    ? [{ fault: 'siteDestroyed', site: first.name }]
+    : faults;
 };
 
 type Options = { chance?: RandomSource | undefined; origins?: Origins; isChanged?: boolean };
@@ -235,11 +239,13 @@ export class Testbed {
     const { world, orders, steps } = branch;
     const faults = faultsIn(this.world, one);
     const isAnswered = isSingle(one) && (isForTargets || one.kind !== 'host' || !this.imported);
-    const decision = isAnswered && decisionFor(this.world, faults[0]);
+    const decision =
+      isAnswered && !isDisaster({ kind: faults[0].fault }) && decisionFor(this.world, faults[0]);
     if (decision) branch.runUntil(cyclesEndAt(this.world, decision));
     const failsAt = world.now;
     for (const fault of faults) branch.take({ at: failsAt, do: 'injectFault', ...fault });
-    const failover = decision && failOverIn(branch, decision);
+    const disaster = answerDisaster(this, branch);
+    const failover = decision ? failOverIn(branch, decision) : disaster?.failover;
     const settledAt = runUntilSettled(branch, failsAt, () => this.#gapsOf(branch, failsAt));
     if (settledAt === null)
       return notPlayed(
@@ -278,6 +284,7 @@ export class Testbed {
       ),
       reasons: withCauses(downReasonsOf(world, down), evidence, one),
       ...(failover && { failover }),
+      ...(disaster && { recovery: disaster.recovery }),
       ...(frozen.length > 0 && { frozen }),
     };
     const lastPath =

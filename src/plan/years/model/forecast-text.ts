@@ -37,8 +37,14 @@ export const yearsSummaryText = ({
   currency,
   workingHour,
   hourFrom,
+  withoutCopy,
 }: YearsForecast): string =>
   [
+    ...(withoutCopy > 0
+      ? [
+          `After ${formatQuantity(withoutCopy, 'failure')}, no backup store had a copy of the lost data. That has no price, so these figures are too low.`,
+        ]
+      : []),
     `Over ${formatQuantity(years, 'year')}, the average service is ${availability(downtimeMs.mean)} available and down for ${downtimeText(downtimeMs)} a year; with about 3.5 h of faults in software, which no design prevents, it is ${availability(downtimeMs.mean + SOFTWARE_MS, 2)}.`,
     `With ${HOUR_ORIGIN_LABELS[hourFrom]} of ${amountText(workingHour, currency)} for a working hour, failures cost ${costText(cost, currency)} a year, and ${roughText(worstYearCost, currency)} in the worst year.`,
   ].join(' ');

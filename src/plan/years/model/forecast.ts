@@ -56,6 +56,8 @@ export type YearsForecast = {
   causes: CauseForecast[];
   /** How often virtual machines were still down a day after the last repair. */
   deadlocks: number;
+  /** How often virtual machines lost data that no copy had. No figure includes what that costs. */
+  withoutCopy: number;
 };
 
 /** `state`: a datacenter as it is stored. Without `seed`, the datacenter's own seed applies. */

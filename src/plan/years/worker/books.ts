@@ -9,7 +9,7 @@ import { moneyIn } from '../../../simulation/engine/business/figures/figures.ts'
 import { lossesIn, machineOutages } from '../../../simulation/engine/business/figures/losses.ts';
 import { intervalsIn } from '../../../simulation/engine/business/services/states.ts';
 import type { DrawnFailure } from './failures.ts';
-import { dataCost, type LostData } from './lost-data.ts';
+import { dataCost, lacksCopy, type LostData } from './lost-data.ts';
 import { noneByCause, type YearTotals } from './totals.ts';
 
 /** An outage is attributed to the latest failure that had begun and was not repaired over an hour before. */
@@ -60,6 +60,7 @@ export const bookData = (year: YearTotals, base: World, lost: LostData, { name, 
   const cost = dataCost(base, lost, { at, money: moneyIn(base), costOf });
   year.cost[name] += cost;
   year.lostData += cost;
+  year.withoutCopy += Number(lacksCopy(lost));
 };
 
 /** Adds a booking's period to the year's totals. */

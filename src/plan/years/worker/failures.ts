@@ -28,13 +28,14 @@ export type ScheduledFailure = { at: SimMs; until: SimMs } & (
   | { failsOver: FailoverDecision }
 );
 
-/** `on`: the part that fails. */
+/** `on`: the part that fails. A `disaster` has no schedule: the recovery plan answers it, and `until` ends the wait for hardware. */
 export type DrawnFailure = {
   name: RateName;
   on: string;
   at: SimMs;
   until: SimMs;
   scheduledFailures: ScheduledFailure[];
+  disaster?: Fault;
 };
 
 /** `on` is the part that fails, of the kind that the rate names. `chance` is a draw between 0 and 1. */
@@ -139,7 +140,15 @@ export const driveFault = (drive: string) => {
 
 const driveLost = ({ on, at, until }: Drawn): ScheduledFailure[] => [{ fault: driveFault(on), at, until }];
 
-const SCHEDULED_FAILURES: Record<RateName, (drawn: Drawn) => ScheduledFailure[]> = {
+type DisasterName = 'localDisks' | 'siteDestroyed';
+
+const disasterOf = (name: DisasterName, { world, on }: Drawn): Fault => {
+  if (name === 'localDisks') return { kind: 'arrayDestroyed', array: localDisksIn(world).get(on as HostId)! };
+  const site = Object.hasOwn(world.sites, on) ? world.sites[on] : Object.values(world.sites).at(0);
+  return site ? { kind: 'siteDestroyed', site: site.id } : { kind: 'datacenterDestroyed' };
+};
+
+const SCHEDULED_FAILURES: Record<Exclude<RateName, DisasterName>, (drawn: Drawn) => ScheduledFailure[]> = {
   serverStops: hostLost,
   parentCrash: crash,
   operatorError,
@@ -150,12 +159,17 @@ const SCHEDULED_FAILURES: Record<RateName, (drawn: Drawn) => ScheduledFailure[]>
     { fault: { kind: 'networkDown', network: on as NetworkId }, at, until },
   ],
   allSites: allPowerLost,
-  localDisks: hostLost,
   hardDiskFails: driveLost,
   flashFails: driveLost,
-  siteDestroyed: siteLost,
   controllerFails: controllerLost,
   witnessFails: witnessLost,
+};
+
+const failureOf = (name: RateName, drawn: Drawn): DrawnFailure => {
+  const { on, at, until } = drawn;
+  return name === 'localDisks' || name === 'siteDestroyed'
+    ? { name, on, at, until, scheduledFailures: [], disaster: disasterOf(name, drawn) }
+    : { name, on, at, until, scheduledFailures: SCHEDULED_FAILURES[name](drawn) };
 };
 
 /** What can fail in a datacenter. */
@@ -205,13 +219,7 @@ export const typicalFailures = (world: World, name: RateName, on: string, { perY
   let reached = 0;
   return waysOf(world, name, on).map((share) => {
     const chance = (reached += share) - share / 2;
-    const failure: DrawnFailure = {
-      name,
-      on,
-      at,
-      until,
-      scheduledFailures: SCHEDULED_FAILURES[name]({ world, on, at, until, chance }),
-    };
+    const failure = failureOf(name, { world, on, at, until, chance });
     return { failure, perYear: share * perYear };
   });
 };
@@ -248,13 +256,7 @@ export const failuresOf = (world: World, rates: Rates, { seed, number }: YearKey
       name === 'siteDestroyed'
         ? evenly(rates[name], number, keyedRandomSequence(seed, name, on)(), draw, world.now)
         : occurrences(plan, draw, world.now + YEAR_MS);
-    return times.map(({ at, healed: until }) => ({
-      name,
-      on,
-      at,
-      until,
-      scheduledFailures: SCHEDULED_FAILURES[name]({ world, on, at, until, chance: draw() }),
-    }));
+    return times.map(({ at, healed: until }) => failureOf(name, { world, on, at, until, chance: draw() }));
   };
   return RATE_NAMES.flatMap((name) => things[RATES[name].per].flatMap((on) => ofKind(name, on))).sort(
     (a, b) => a.at - b.at,

@@ -1,4 +1,5 @@
-/** The data that a failure destroys: all that was written since the last copy in another site, or else the last backup. */
+/** The data that a failover leaves behind, and the price of lost data. `disasters.ts` has what a disaster destroys. */
+import { covers } from '../../../simulation/domain/backup/stores.ts';
 import type { ArrayId, VmId } from '../../../simulation/domain/ids.ts';
 import type { LossInterval } from '../../../simulation/domain/business-figures/cost.ts';
 import type { Money } from '../../../simulation/domain/business-figures/money.ts';
@@ -15,15 +16,29 @@ import { isReplicated } from '../../../simulation/engine/manage/replica/ends.ts'
 import { WRITABLE_MS } from '../../../simulation/engine/manage/sites/steps.ts';
 import { copiedIn } from './decision.ts';
 
-/** The virtual machines that lose data, and the time span lost. */
+/** The virtual machines that lose data, and the time span lost. It is endless for a machine without a copy. */
 export type LostData = Map<VmId, SimMs>;
 
+export const lacksCopy = (lost: LostData): boolean => lost.values().some((ms) => ms === Infinity);
+
+/** Returns the store that backs a machine up most often. */
+export const freshestStoreOf = ({ stores }: World, vm: VmId) =>
+  Object.values(stores)
+    .filter((store) => covers(store, vm))
+    .sort((a, b) => a.everyHours - b.everyHours)
+    .at(0);
+
+/** Endless for a machine that no store backs up. */
+export const backupIntervalMs = (world: World, vm: VmId): SimMs =>
+  (freshestStoreOf(world, vm)?.everyHours ?? Infinity) * HOUR;
+
 /** A failure comes on average halfway between two backups. */
-export const sinceBackup = (vms: readonly VmId[], { backupHours }: Money): LostData =>
-  new Map(vms.map((vm) => [vm, (backupHours * HOUR) / 2]));
+export const sinceBackup = (world: World, vms: readonly VmId[]): LostData =>
+  new Map(vms.map((vm) => [vm, backupIntervalMs(world, vm) / 2]));
 
 /** Returns the mean lag of an array's copy over the next week. While the copy is unusable, the backup counts. */
-const meanLagMs = (world: World, source: ArrayId, backupMs: SimMs): SimMs => {
+const meanLagMs = (world: World, source: ArrayId): SimMs => {
+  const backupMs = Math.min(...Object.values(world.stores).map(({ everyHours }) => everyHours * HOUR)) / 2;
   const lags: SimMs[] = [];
   backlogAt(world, source, world.now + 7 * DAY, {
     from: world.now,
@@ -32,52 +47,21 @@ const meanLagMs = (world: World, source: ArrayId, backupMs: SimMs): SimMs => {
   return sumOf(lags, (ms) => ms) / Math.max(1, lags.length);
 };
 
-const withSite = (world: World, site: string, vms: readonly VmId[], money: Money): LostData => {
-  const backupMs = (money.backupHours * HOUR) / 2;
-  const hasSites = Object.hasOwn(world.sites, site);
-  const lostMs = new Map<string, SimMs>();
-  for (const { id, site: own, luns, replication } of Object.values(world.arrays)) {
-    if (hasSites && own !== site) continue;
-    const copied =
-      replication?.suspended === false ? luns.filter((lun) => !replication.skipped.includes(lun)) : [];
-    const lagMs = copied.length > 0 ? meanLagMs(world, id, backupMs) : 0;
-    for (const lun of luns) lostMs.set(lun, copied.includes(lun) ? lagMs : backupMs);
-  }
-  return new Map(
-    vms.map((vm) => [vm, Math.max(0, ...world.vms[vm].luns.map((lun) => lostMs.get(lun) ?? 0))]),
-  );
-};
-
-const destroyedBy = (
-  world: World,
-  { name, on }: DrawnFailure,
-  vms: readonly VmId[],
-  money: Money,
-): LostData => {
-  if (name === 'siteDestroyed') return withSite(world, on, vms, money);
-  return sinceBackup(name === 'localDisks' ? vms.filter((vm) => world.vms[vm].lastHost === on) : [], money);
-};
-
 /** Returns the data that a scheduled failover loses. A copy that lacks a disk sets its machine back to the backup. */
-const leftBehind = (
-  world: World,
-  scheduled: ScheduledFailure,
-  vms: readonly VmId[],
-  money: Money,
-): LostData => {
+const leftBehind = (world: World, scheduled: ScheduledFailure, vms: readonly VmId[]): LostData => {
   if (!('failsOver' in scheduled)) return new Map();
-  const [replicas, backupMs] = [new Set(scheduled.failsOver.replicas), (money.backupHours * HOUR) / 2];
+  const replicas = new Set(scheduled.failsOver.replicas);
   // A site that is back before the copies are writable keeps its data.
   const isCalledOff = scheduled.until <= scheduled.at + WRITABLE_MS;
   const lags = new Map(
     copiedIn(world, scheduled.failsOver.site).flatMap((source) => {
-      const lagMs = meanLagMs(world, source, backupMs);
+      const lagMs = meanLagMs(world, source);
       return replicatedLuns(world, source).map((lun) => [lun, lagMs] as const);
     }),
   );
   return new Map(
     vms.flatMap((id): [VmId, SimMs][] => {
-      const vm = world.vms[id];
+      const [vm, backupMs] = [world.vms[id], backupIntervalMs(world, id) / 2];
       const copied = vm.group === null ? [] : vm.luns.filter((lun) => lags.has(lun));
       if (copied.length < vm.luns.length && replicas.has(id) && isReplicated(vm))
         return [[id, Math.max(meanWorkLostMs(world, id), missingDisks(vm).length > 0 ? backupMs : 0)]];
@@ -88,20 +72,9 @@ const leftBehind = (
   );
 };
 
-/**
- * Returns the data that `vms` lose in a failure of the repaired datacenter. A failover loses work even if nothing is
- * destroyed.
- */
-export const dataLostBy = (
-  world: World,
-  failure: DrawnFailure,
-  vms: readonly VmId[],
-  money: Money,
-): LostData =>
-  new Map([
-    ...destroyedBy(world, failure, vms, money),
-    ...failure.scheduledFailures.flatMap((scheduled) => [...leftBehind(world, scheduled, vms, money)]),
-  ]);
+/** Returns the data that `vms` lose in a failure that destroys nothing. A failover loses work all the same. */
+export const dataLostBy = (world: World, failure: DrawnFailure, vms: readonly VmId[]): LostData =>
+  new Map(failure.scheduledFailures.flatMap((scheduled) => [...leftBehind(world, scheduled, vms)]));
 
 /** The price of lost data is a share of what an outage of the same machines would have cost in the time before `at`. */
 export const dataCost = (
@@ -117,7 +90,7 @@ export const dataCost = (
     costOf: (losses: LossInterval[], money: Money, startsAt: string) => { total: number };
   },
 ): number => {
-  const lengths = [...new Set(lost.values())].filter((ms) => ms > 0).sort((a, b) => a - b);
+  const lengths = [...new Set(lost.values())].filter((ms) => ms > 0 && ms < Infinity).sort((a, b) => a - b);
   if (lengths.length === 0) return 0;
   const exposureOf = exposuresIn(world, { isOutsideUp: true });
   const losses = lengths.flatMap((ms, i) =>

@@ -14,6 +14,7 @@ import { createPlayer, type Step } from '../../../simulation/replay/play/player.
 import { Administrator } from './administrator.ts';
 import { availableVmsIn } from './at-rest.ts';
 import { book, bookData, type Booking } from './books.ts';
+import { playDrawnDisaster } from './disasters.ts';
 import { emptyYear, type YearTotals } from './totals.ts';
 import { dataLostBy, sinceBackup } from './lost-data.ts';
 import { failuresOf, type ScheduledFailure, type DrawnFailure, type YearKey } from './failures.ts';
@@ -139,17 +140,20 @@ type Check = (world: World) => void;
 /** `base` is a repaired datacenter, and stays unchanged. A failure belongs in full to the year in which it begins. */
 export const playYear = (base: World, of: YearKey, check?: Check): YearTotals => {
   const [money, vms] = [moneyIn(base), availableVmsIn(base)];
-  const failures = failuresOf(base, ratesOf(money), of);
+  const drawn = failuresOf(base, ratesOf(money), of);
+  const failures = drawn.filter(({ disaster }) => !disaster);
   const year = emptyYear();
-  for (const failure of failures) {
+  for (const failure of drawn) {
     year.failures[failure.name] += 1;
-    bookData(year, base, dataLostBy(base, failure, vms, money), failure);
+    const played = failure.disaster && playDrawnDisaster(base, failure, failure.disaster);
+    if (played) book(year, played.booking);
+    bookData(year, base, played?.lost ?? dataLostBy(base, failure, vms), failure);
   }
   const onDeadlock = (world: World) => {
     const isLost = (vm: VmId) => world.vms[vm].luns.some((lun) => world.luns[lun].inPool?.state === 'lost');
     const last = failures.findLast(({ at }) => at <= world.now);
     year.deadlocks += 1;
-    if (last) bookData(year, base, sinceBackup(vms.filter(isLost), money), last);
+    if (last) bookData(year, base, sinceBackup(base, vms.filter(isLost)), last);
   };
   let from: SimMs | null = base.now;
   const whole = {

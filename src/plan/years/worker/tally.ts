@@ -85,7 +85,7 @@ export class Tally {
     this.#all.cost.add(total(year.cost), isDrawn);
     this.#worstYearCost = Math.max(this.#worstYearCost, total(year.cost));
     for (const part of ['cost', 'failures', 'overlapped'] as const) addTo(this.#sums[part], year[part]);
-    for (const part of ['machineOutages', 'deadlocks', 'lostData', 'lostCustomers'] as const)
+    for (const part of ['machineOutages', 'deadlocks', 'withoutCopy', 'lostData', 'lostCustomers'] as const)
       this.#sums[part] += year[part];
   }
 
@@ -116,6 +116,7 @@ export class Tally {
       worstYearCost: this.#worstYearCost,
       causes: this.#causes().sort((a, b) => b.cost - a.cost || b.downtimeMs - a.downtimeMs),
       deadlocks: this.#sums.deadlocks,
+      withoutCopy: this.#sums.withoutCopy,
     };
   }
 

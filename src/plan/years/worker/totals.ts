@@ -18,6 +18,7 @@ export type YearTotals = {
   machineDowntimeMs: number;
   machineOutages: number;
   deadlocks: number;
+  withoutCopy: number;
 };
 
 export const emptyYear = (): YearTotals => ({
@@ -30,4 +31,5 @@ export const emptyYear = (): YearTotals => ({
   machineDowntimeMs: 0,
   machineOutages: 0,
   deadlocks: 0,
+  withoutCopy: 0,
 });

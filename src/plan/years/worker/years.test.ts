@@ -8,6 +8,8 @@ import {
   type RateName,
 } from '../../../simulation/domain/business-figures/rates.ts';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
+import type { DisasterOutcome } from '../../../simulation/domain/backup/outcome.ts';
+import { playDisaster } from '../../../simulation/engine/answers/recovery/play-disaster.ts';
 import { LOCAL_DISKS } from '../../../simulation/domain/storage/local-disks.ts';
 import { HOUR, MINUTE } from '../../../simulation/domain/units.ts';
 import type { YearsForecast } from '../model/forecast.ts';
@@ -148,11 +150,16 @@ describe('years ahead', () => {
       leavingPercent: 1,
       customersValue: 24_000,
     });
-    const { cost, lostData, lostCustomers } = await played(referenceAt(undefined, { money }), 8);
+    const engine = referenceAt(undefined, { money });
+    const { machines } = playDisaster(engine.world, { kind: 'datacenterDestroyed' }) as DisasterOutcome;
+    const hoursOf = ({ downtimeMs }: (typeof machines)[number]) => downtimeMs! / HOUR;
+    const mailHours = hoursOf(machines.find(({ vm }) => engine.world.vms[vm].name === 'VM-EX01')!);
+    const { cost, lostData, lostCustomers } = await played(engine, 8);
     expect(lostData).toBeCloseTo(0.25 * 12 * 100);
-    // The machines need some minutes to start after the 240 h.
-    expect(lostCustomers / 0.25 / 10).toBeCloseTo(236, 0);
-    expect((cost.mean - lostData - lostCustomers) / 0.25 / 100).toBeCloseTo(240, 0);
+    // Customers wait 4 h. Sales resume during the restores, which follow the 240 h.
+    expect(lostCustomers / 0.25 / 10 + 4).toBeGreaterThan(240);
+    expect(lostCustomers / 0.25 / 10 + 4).toBeLessThan(Math.max(...machines.map(hoursOf)) + 0.5);
+    expect((cost.mean - lostData - lostCustomers) / 0.25 / 100).toBeCloseTo(mailHours, 0);
   });
 
   it('given a run, when it is canceled, then it ends with the years so far', async () => {

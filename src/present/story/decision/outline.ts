@@ -4,7 +4,7 @@ import { judgeOutcome, type JudgedOutcome } from '../../../plan/cost/model/judge
 import type { DecisionToPresent } from '../../../plan/cost/model/to-present.ts';
 import { comparesYours, type DesignColumn, type Recommendation } from '../../../plan/cost/model/recommend.ts';
 import { isStillDue } from '../../../plan/cost/model/still-due.ts';
-import { FAILURES } from '../../../plan/cost/model/table.ts';
+import { FAILURES, NO_WAY_BACK } from '../../../plan/cost/model/table.ts';
 import type { Targets } from '../../../simulation/domain/targets/targets.ts';
 import { formatQuantity } from '../../../lib/format/format.ts';
 
@@ -29,8 +29,10 @@ export type Outline = DecisionToPresent & {
 const costliestIn = ({ design: { outcomes } }: DesignColumn, targets: Targets | null): JudgedOutcome => {
   const all = FAILURES.map((kind) => judgeOutcome(outcomes[kind]!, targets));
   // The paper gives patching no price, because it is done when it harms least.
-  const weightOf = ({ kind, workingHours, downtimeMs }: JudgedOutcome) =>
-    kind === 'patching' || downtimeMs === null ? 0 : workingHours;
+  const weightOf = ({ kind, workingHours, downtimeMs }: JudgedOutcome) => {
+    if (downtimeMs === NO_WAY_BACK) return Number.MAX_VALUE;
+    return kind === 'patching' || downtimeMs === null ? 0 : workingHours;
+  };
   const missed = all
     .filter(({ status }) => status === 'missed' || status === 'unknown')
     .toSorted(

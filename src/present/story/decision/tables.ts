@@ -1,7 +1,7 @@
 /** The boards of the talk about a decision. They have the figures of Cost and of the decision paper, in fewer words. */
 import { designPhraseOf, worstMissedCell } from '../../../plan/cost/model/alternatives.ts';
 import { BILL_LINE_LABELS } from '../../../plan/cost/model/bill-items.ts';
-import { targetText, roundedTimeText } from '../../../plan/cost/model/cell-text.ts';
+import { outcomeTimeText, targetText, roundedTimeText } from '../../../plan/cost/model/cell-text.ts';
 import { pricedConditions } from '../../../plan/cost/model/conditions.ts';
 import type { OrderStep } from '../../../plan/cost/model/order.ts';
 import type { DesignColumn } from '../../../plan/cost/model/recommend.ts';
@@ -113,11 +113,19 @@ export const remainingTable = (outline: Outline): Table => {
       loss && (isDescribed ? `${loss} each time` : loss),
       cell.lostWorkMs > 0 && isDescribed && `${roundedTimeText(cell.lostWorkMs)} of work lost`,
     ];
-    const detail = cell.downtimeMs === null ? 'Unknown' : parts.filter(Boolean).join(', ');
+    const detail = Number.isFinite(cell.downtimeMs) ? parts.filter(Boolean).join(', ') : spokenDowntime(cell);
     return { label: TARGET_ROW_LABELS[row], detail };
   });
+  const attack = outline.chosen.column.design.outcomes.site?.attack;
+  if (attack && attack.downtimeMs !== 0)
+    rows.push({
+      label: 'Ransomware',
+      detail: Number.isFinite(attack.downtimeMs)
+        ? `${outcomeTimeText(attack, 'at least ')} down`
+        : spokenDowntime(attack),
+    });
   return {
-    rows: [...rows, { label: 'Not covered', detail: 'Ransomware, application faults, two failures at once' }],
+    rows: [...rows, { label: 'Not covered', detail: 'Application faults, two failures at once' }],
     note:
       outline.workingHour > 0
         ? `One working hour lost: ${roughText(outline.workingHour, outline.decision.currency)}`

@@ -1,8 +1,13 @@
 /** The short phrases in which the talk about a decision gives the outcomes and amounts of Cost. */
-import { outcomeTimeText, FAILURE_PHRASES, roundedTimeText } from '../../../plan/cost/model/cell-text.ts';
+import {
+  noWayBackText,
+  outcomeTimeText,
+  FAILURE_PHRASES,
+  roundedTimeText,
+} from '../../../plan/cost/model/cell-text.ts';
 import type { JudgedOutcome } from '../../../plan/cost/model/judge.ts';
 import { waitsForRepair } from '../../../plan/cost/model/remaining.ts';
-import type { DesignCandidate, FailureOutcome } from '../../../plan/cost/model/table.ts';
+import { type DesignCandidate, type FailureOutcome, hasNoWayBack } from '../../../plan/cost/model/table.ts';
 import { roughText } from '../../../simulation/domain/business-figures/amount-text.ts';
 import { formatQuantity } from '../../../lib/format/format.ts';
 import type { Outline } from './outline.ts';
@@ -31,6 +36,8 @@ export const effectTexts = (outcome: JudgedOutcome): string[] => {
   const [failure, time] = [FAILURE_PHRASES[kind], spokenDowntime(outcome)];
   if (isTooFull && !isTooLong) return [`${failure} leaves too little reserve`];
   if (downtimeMs === null) return [`${failure} has an unknown result`];
+  if (hasNoWayBack(outcome))
+    return [`${failure} leaves ${noWayBackText(outcome)}`, `${failure} leaves no way back`];
   if (overload) return [`${failure} overloads the other hosts`];
   if (downtimeMs === 0) return [`${failure} stops no machine`];
   if (!isTooLong && !waitsForRepair(outcome))
@@ -44,6 +51,7 @@ export const effectTexts = (outcome: JudgedOutcome): string[] => {
 /** The downtime, and the reason for a miss that the downtime does not explain. */
 export const outcomeResultText = (outcome: JudgedOutcome): string => {
   const { isTooLong, isTooFull, losesTooMuch, lostWorkMs } = outcome;
+  if (hasNoWayBack(outcome)) return spokenDowntime(outcome);
   if (losesTooMuch) return `${spokenDowntime(outcome)}, loses ${roundedTimeText(lostWorkMs)}`;
   return isTooFull && !isTooLong ? `${spokenDowntime(outcome)}, overfull` : spokenDowntime(outcome);
 };

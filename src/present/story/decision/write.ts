@@ -1,9 +1,9 @@
 /** Writes the talk about the recommendation of Cost, as an ordinary story file. */
 import { rivalOf } from '../../../plan/cost/model/alternatives.ts';
-import { targetText, roundedTimeText } from '../../../plan/cost/model/cell-text.ts';
+import { lostWorkSentence, targetText, roundedTimeText } from '../../../plan/cost/model/cell-text.ts';
 import { orderHeadline } from '../../../plan/cost/model/order.ts';
 import { acceptedRisks, needsOnCall, untargetedRisks } from '../../../plan/cost/model/remaining.ts';
-import { targetRowOf, type FailureKind } from '../../../plan/cost/model/table.ts';
+import { hasNoWayBack, targetRowOf, type FailureKind } from '../../../plan/cost/model/table.ts';
 import { TARGET_ROWS } from '../../../simulation/domain/targets/targets.ts';
 import { decisionOf, easingText, costVerdictOf, type Decision } from '../../../plan/cost/model/text.ts';
 import { sentences } from '../../../simulation/domain/diagnosis/wording.ts';
@@ -118,6 +118,11 @@ const FAILS: Record<FailureKind, string> = {
   patching: 'A host needs its updates.',
 };
 
+const assumptionText = (outcome: Contender['outcome']): string | false =>
+  outcome.assumed.length > 0 &&
+  Number.isFinite(outcome.downtimeMs) &&
+  `The time ${needsOnCall(outcome) ? 'until an administrator reacts' : 'for the repair'} is an assumption.`;
+
 const failureBeat = (
   outline: Outline,
   { name, outcome }: Contender,
@@ -132,7 +137,7 @@ const failureBeat = (
   const figures = fixed({
     downtime: spokenDowntime(outcome),
     ...(outcome.losesTooMuch
-      ? { 'of work lost': roundedTimeText(outcome.lostWorkMs) }
+      ? { 'of work lost': hasNoWayBack(outcome) ? 'All' : roundedTimeText(outcome.lostWorkMs) }
       : { allowed: allowed !== null && targetText(allowed) }),
     'lost each time': loss,
   });
@@ -144,9 +149,9 @@ const failureBeat = (
     capitalizeFirst(`${effects[0]}.`),
     cause,
     outcome.excess && `The failure leaves ${outcome.excess.text}.`,
-    outcome.assumed.length > 0 &&
-      `The time ${needsOnCall(outcome) ? 'until an administrator reacts' : 'for the repair'} is an assumption.`,
-    outcome.lostWorkMs > 0 && `Up to ${roundedTimeText(outcome.lostWorkMs)} of saved work is lost.`,
+    assumptionText(outcome),
+    lostWorkSentence(outcome),
+    outcome.keepsData && 'The array keeps its data.',
     loss &&
       `A working hour without any machine costs us about ${roughText(outline.workingHour, currency)}${outline.hourFrom === 'assumed' ? ', which is an assumption' : ''}.`,
     outline.decision.columns[0].key === 'stay' && failure && 'The picture plays the failure on Hyper-V.',

@@ -16,7 +16,7 @@ export const assumptionLinesOf = ({ basis, quoteShare }: CostPlan, money: Money)
     'Each kind of failure is played on each design with its mean repair time, and weighted by its rate. Failures come one at a time.',
     'The other designs are sized and priced like the new designs of Cost.',
     `Support with a four-hour contract costs ${money.supportPercent} % of the hardware a year.${hasNextDayRepair(money) ? ` Servers are repaired on the next business day, for ${money.nextDaySupportPercent} %.` : ''}`,
-    `A destroyed site is rebuilt in ${minutes(money.siteDestroyedMinutes)}. Without a copy, it loses ${minutes(30 * money.backupHours)} of data on average, as do local disks. An hour of lost data costs ${money.lostDataPercent} % of an hour of downtime.`,
+    `A destroyed site is replaced in ${minutes(money.siteDestroyedMinutes)}, and local disks in ${minutes(money.localDisksMinutes)}. Machines without a replica are then restored from a backup store, and lose half its interval on average. An hour of lost data costs ${money.lostDataPercent} % of an hour of downtime.`,
     money.leavingPercent * money.customersValue > 0 &&
       `Once sales have stopped for ${money.patienceHours} h, ${money.leavingPercent} % of the customers leave for each further day. All customers are worth ${amountText(money.customersValue, money.currency)}.`,
     `An administrator fails over to copies ${minutes(money.siteDecisionMinutes)} after a site or an array is lost, and ${minutes(money.standbyMinutes)} after a host without a cluster is. A standby gets a copy every ${minutes(money.standbyCopyMinutes)}; from 2012 R2, in the nearest cycle of Hyper-V Replica.`,

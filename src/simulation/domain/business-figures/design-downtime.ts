@@ -24,6 +24,8 @@ export type FailureImpact = {
   salesStopped: number;
   /** The cost of the data lost since the last copy or backup. */
   lostData: number;
+  /** Data is lost that no copy has. That has no price, so the amounts are too low. */
+  lacksCopy?: true;
   /** A standby host has taken over at `repairMs`, so the real repair does not matter. */
   isTakenOver?: true;
 };
@@ -134,6 +136,7 @@ export const downtimeOf = (impacts: readonly FailureImpact[], money: Money) => {
       name,
       perYear: sumOf(own, ({ perYear }) => perYear),
       loss: sumOf(own, (impact) => impact.perYear * meanCostOf(impact, money)),
+      ...(own.some(({ lacksCopy }) => lacksCopy) && { lacksCopy: true }),
     }),
   );
   return {

@@ -2,7 +2,7 @@
 import { MAX_RATE, RATE_NAMES, RATES, type RateName, type Rates } from './rates.ts';
 import { DEFAULT_OS, type ClusterOs } from '../versions/cluster-os.ts';
 import { can } from '../versions/versions.ts';
-import { MINUTE } from '../units.ts';
+import { HOUR, MINUTE, type SimMs } from '../units.ts';
 import { DEFAULT_MACHINES } from './company-size.ts';
 import { companySettingsOf } from './money.ts';
 import type { AssumedFigures, PriceBasis, FigureName, Figures, Money, OwnMoney, PriceYear } from './money.ts';
@@ -276,6 +276,10 @@ export const moneyOn = (basis: PriceBasis, own: OwnMoney): Money => {
 
 /** Completes the entered figures with the defaults for a version of Windows Server. */
 export const moneyOf = (own: OwnMoney = {}, os?: ClusterOs): Money => moneyOn(basisOf(own, os), own);
+
+/** Returns a figure that is a time. Its name ends in its unit. */
+export const figureMs = (money: Money, name: FigureName): SimMs =>
+  Math.round(money[name] * (name.endsWith('Hours') ? HOUR : MINUTE));
 
 /** The table of rates with the user's changes. */
 export const ratesOf = (money: Money): Rates =>

@@ -65,8 +65,8 @@ export type DesignCost = DesignPrice & {
   /** The cost of failures in the average year, and the cost exceeded in one year of twenty. */
   meanYear: number;
   badYear: number;
-  /** `meanYear` by kind of failure: its rate in the whole design, and its yearly loss. */
-  failures: { name: RateName; perYear: number; loss: number }[];
+  /** `meanYear` by kind of failure: its rate in the whole design, and its yearly loss, which is too low with `lacksCopy`. */
+  failures: { name: RateName; perYear: number; loss: number; lacksCopy?: boolean }[];
   /** The increase in `downtime` if failed servers are repaired on the next business day. */
   nextDayRepair: number;
   /** The part of `nextDayRepair` that is due to customers who leave. */

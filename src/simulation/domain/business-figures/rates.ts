@@ -126,8 +126,9 @@ export const RATES: Record<RateName, RateInfo> = {
     per: 'computer with local disks',
     perYear: 0.005,
     repairMs: 960 * MINUTE,
-    spread: 0.5,
-    basis: 'A mirror or its controller, once in 200 years; new disks, then a restore',
+    spread: 0,
+    basis:
+      'A mirror or its controller, once in 200 years. The time is for new disks, and the restore follows',
   },
   hardDiskFails: {
     label: 'Hard disk failure in a pool',
@@ -151,7 +152,8 @@ export const RATES: Record<RateName, RateInfo> = {
     perYear: 0.002,
     repairMs: 10 * DAY,
     spread: 0,
-    basis: 'Fire or water, once in 500 years, without a source; new rooms and hardware, then a restore',
+    basis:
+      'Fire or water, once in 500 years, without a source. The time is for new rooms and hardware, and the restore follows',
   },
   controllerFails: {
     label: 'Failure of an array’s only controller',

@@ -68,7 +68,7 @@ export type Camera = {
 /** `amount` is the number behind `value`, for bars. `of`: what is measured, such as `cost of SERVER01`; empty if it is fixed. */
 export type StoryFigure = { label: string; of: string; value: string; amount: number };
 
-const PLANNED_FIGURES = ['liveMigration', 'price', 'costOfSiteLoss', 'verdict'] as const;
+const PLANNED_FIGURES = ['liveMigration', 'price', 'rebuild', 'costOfSiteLoss', 'verdict'] as const;
 export type PlannedFigure = (typeof PLANNED_FIGURES)[number];
 
 /** These figures take too long to be measured at each instant of a scene, so they have its final value throughout. */

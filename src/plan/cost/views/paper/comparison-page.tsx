@@ -5,7 +5,7 @@ import { useAnswer } from '../../../../console/api-hooks/use-current.ts';
 import type { Designs } from '../use-designs.ts';
 import { sentences } from '../../../../simulation/domain/diagnosis/wording.ts';
 import { amountText } from '../../../../simulation/domain/business-figures/amount-text.ts';
-import { FIGURE_NAMES, FIGURES } from '../../../../simulation/domain/business-figures/figures.ts';
+import { FIGURE_NAMES, figureMs, FIGURES } from '../../../../simulation/domain/business-figures/figures.ts';
 import { hourOriginText } from '../../../../simulation/domain/business-figures/hour-text.ts';
 import type { FigureName, Money } from '../../../../simulation/domain/business-figures/money.ts';
 
@@ -20,13 +20,14 @@ import { alsoTestedLines, needsOnCall } from '../../model/remaining.ts';
 import { replacingText, swapsHosts, rebuildsPool } from '../../model/replacing.ts';
 import { isStillDue } from '../../model/still-due.ts';
 import { easingText, costVerdictOf, type CostVerdict } from '../../model/text.ts';
+import { hasNoWayBack } from '../../model/table.ts';
 import { upgradeIn } from '../../model/upgrade.ts';
 import { DesignTable } from '../../../components/design-table/design-table.tsx';
 import { Clusters, MAX_CLUSTERS } from './clusters.tsx';
 import { PaperPage } from '../../../../console/components/paper/page.tsx';
 import { ourName } from '../../model/alternatives.ts';
 import { workingHoursIn } from '../../../../simulation/domain/business-figures/cost.ts';
-import { HOUR } from '../../../../simulation/domain/units.ts';
+import { HOUR, MINUTE } from '../../../../simulation/domain/units.ts';
 import { formatCount, formatPercent, formatQuantity } from '../../../../lib/format/format.ts';
 import { OS_NAMES } from '../../../../simulation/domain/versions/cluster-os.ts';
 import { SignedTextsContext } from './word-limit.ts';
@@ -54,8 +55,10 @@ const TIMES: Partial<Record<FigureName, string>> = {
   networkPathMinutes: 'replacing a port or cable',
   arrayFailsMinutes: 'repairing an array, which keeps its data',
   controllerFailsMinutes: 'replacing a controller',
-  localDisksMinutes: 'replacing and restoring local disks',
-  siteDestroyedMinutes: 'rebuilding a site',
+  localDisksMinutes: 'replacing local disks, before the restore',
+  siteDestroyedMinutes: 'replacing a site, before the restore',
+  arrayReplaceHours: 'replacing a pool, before the restore',
+  firstRestoreHours: 'assessing the damage, before the restore',
   restartMinutes: 'restarting a host after updates',
   standbyMinutes: 'trying to revive a single host before a failover',
   siteDecisionMinutes: 'deciding on a manual failover, at any hour',
@@ -66,7 +69,7 @@ const exampleText = ({ recommended, columns }: Recommendation, company?: Company
   const long = [recommended, ...columns]
     .map((one) => one?.cells.site)
     .find((cell) => cell?.assumed.includes('siteDestroyedMinutes') && cell.note === null);
-  if (!long?.downtimeMs) return '';
+  if (!long?.downtimeMs || hasNoWayBack(long)) return '';
   const working = workingHoursIn(printedMs(long.downtimeMs), company);
   const others = printedMs(long.downtimeMs) / HOUR - working;
   return others > 0 && long.workingHours >= working
@@ -81,7 +84,7 @@ function Assumptions({ decision, money, designs }: ComparisonProps) {
   const [{ caveats: signedCaveats }] = useContext(SignedTextsContext);
   const used = assumedIn(decision.columns);
   const times = FIGURE_NAMES.filter((name) => used.includes(name)).map(
-    (name) => `${targetText(money[name])} for ${TIMES[name] ?? FIGURES[name].label}`,
+    (name) => `${targetText(figureMs(money, name) / MINUTE)} for ${TIMES[name] ?? FIGURES[name].label}`,
   );
   return (
     <section className="decision-assumed">

@@ -2,6 +2,8 @@
 import { isNeverStarted } from '../../../../simulation/domain/machines/vm-status.ts';
 import type { Entities } from '../../../../simulation/domain/records.ts';
 import { isLocalDisks } from '../../../../simulation/domain/storage/local-disks.ts';
+import { HOUR } from '../../../../simulation/domain/units.ts';
+import { roundedTimeText } from '../../model/cell-text.ts';
 import type { RisksJob } from '../../../risks/model/analysis.ts';
 import { formatQuantity } from '../../../../lib/format/format.ts';
 
@@ -18,9 +20,15 @@ export type SiteLayout = {
   storage: string | null;
   hasDrives: boolean;
   directories: number;
+  stores: string[];
 };
 
-export type DesignLayout = { places: SiteLayout[]; hasOutsideWitness: boolean; hasOutsideDirectory: boolean };
+export type DesignLayout = {
+  places: SiteLayout[];
+  hasOutsideWitness: boolean;
+  hasOutsideDirectory: boolean;
+  outsideStores: string[];
+};
 
 type Host = Entities['hosts'];
 
@@ -44,6 +52,9 @@ const boxOf = ({ vms }: Records, hosts: readonly Host[]): DesignHostBox => {
 
 const switchesOf = ({ nics }: Host): number =>
   new Set(nics.flatMap(({ purpose, network }) => (purpose === 'guest' && network) || [])).size;
+
+const storeText = ({ everyHours }: Entities['stores']): string =>
+  everyHours === 24 ? 'Daily backup' : `Backup every ${roundedTimeText(everyHours * HOUR)}`;
 
 // The cast is needed because the API contract types the state of a saved datacenter only as an object.
 const recordsOf = ({ saved }: RisksJob): Records => (saved.state as unknown as { records: Records }).records;
@@ -75,11 +86,13 @@ export const designLayoutOf = (design: RisksJob, open: RisksJob): DesignLayout =
       storage: storage.filter(Boolean).join(', ') || null,
       hasDrives: hasPool || arrays === 0,
       directories: within.filter(isHere).length,
+      stores: records.stores.filter((it) => !it.outside && isHere(it)).map(storeText),
     };
   });
   const models = records.clusters.map(({ quorumModel }) => quorumModel);
   return {
     places,
+    outsideStores: [...new Set(records.stores.filter(({ outside }) => outside).map(storeText))],
     hasOutsideDirectory: within.length < directories.length,
     hasOutsideWitness: models.includes('NFSM') || models.includes('NCM'),
   };

@@ -68,7 +68,7 @@ export function Paper(props: PaperProps) {
         text="Testing the designs…"
       />
     );
-  const picture = layout.data && <PaperPicture layout={layout.data} backupHours={money.backupHours} />;
+  const picture = layout.data && <PaperPicture layout={layout.data} />;
   return (
     <SignedTextsContext value={signedTextsState}>
       {decision.recommended && (

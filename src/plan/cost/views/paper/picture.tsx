@@ -1,6 +1,4 @@
 /** The picture of the design to be signed, site by site. Dashed parts are outside the sites. */
-import { roundedTimeText } from '../../model/cell-text.ts';
-import { HOUR } from '../../../../simulation/domain/units.ts';
 import { formatQuantity } from '../../../../lib/format/format.ts';
 import type { DesignHostBox, DesignLayout, SiteLayout } from './layout.ts';
 
@@ -26,7 +24,7 @@ function Hosts({
   );
 }
 
-function Site({ title, network, boxes, storage, hasDrives, directories }: SiteLayout) {
+function Site({ title, network, boxes, storage, hasDrives, directories, stores }: SiteLayout) {
   return (
     <div className="decision-site" data-boxes={boxes.length}>
       <p>
@@ -39,16 +37,15 @@ function Site({ title, network, boxes, storage, hasDrives, directories }: SiteLa
         ))}
       </div>
       {storage && <div className="decision-bar">{storage}</div>}
+      {stores.length > 0 && <div className="decision-bar">{stores.join(', ')}</div>}
     </div>
   );
 }
 
 export function PaperPicture({
-  layout: { places, hasOutsideWitness, hasOutsideDirectory },
-  backupHours,
+  layout: { places, hasOutsideWitness, hasOutsideDirectory, outsideStores },
 }: {
   layout: DesignLayout;
-  backupHours: number;
 }) {
   const all = places.flatMap(({ boxes }) => boxes).reduce((sum, { squares }) => sum + squares, 0);
   return (
@@ -65,7 +62,9 @@ export function PaperPicture({
       <div className="decision-outside">
         {hasOutsideDirectory && <p>Domain controller</p>}
         {hasOutsideWitness && <p>Witness</p>}
-        <p>{backupHours === 24 ? 'Daily backup' : `Backup every ${roundedTimeText(backupHours * HOUR)}`}</p>
+        {outsideStores.map((text) => (
+          <p key={text}>{text}</p>
+        ))}
       </div>
     </div>
   );

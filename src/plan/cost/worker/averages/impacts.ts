@@ -44,7 +44,14 @@ import {
   type DrawnFailure,
   type FailableParts,
 } from '../../../years/worker/failures.ts';
-import { dataCost, dataLostBy, sinceBackup, type LostData } from '../../../years/worker/lost-data.ts';
+import {
+  dataCost,
+  dataLostBy,
+  lacksCopy,
+  sinceBackup,
+  type LostData,
+} from '../../../years/worker/lost-data.ts';
+import { playDrawnDisaster } from '../../../years/worker/disasters.ts';
 import { playPart } from '../../../years/worker/play-year.ts';
 
 /**
@@ -85,6 +92,7 @@ const impactOf = (
     lasting: averageCost(disruption.losses.filter(lasts), money),
     isTotal: disruption.outages.filter(lasts).length >= machines.size,
     salesStopped: combineExposures(disruption.losses.filter(lasts)).sales,
+    ...(lacksCopy(lost) && { lacksCopy: true }),
     lostData: dataCost(world, lost, { at, money, costOf: averageCostOf }),
   };
 };
@@ -123,8 +131,8 @@ const impactIn = (
   measure: ImpactBasis,
   lost: LostData,
 ): FailureImpact => {
-  const { name, at, scheduledFailures } = failure;
-  const { until } = scheduledFailures.at(-1)!;
+  const { name, at, scheduledFailures, disaster } = failure;
+  const { until } = scheduledFailures.at(-1) ?? failure;
   const copied = () => engineOn(lazyCopy(base), wiring, () => lazyEngineParts);
   const disruption: Disruption = { stretches: [], losses: [], outages: [] };
   const onBooking = (booking: Booking) => {
@@ -135,8 +143,11 @@ const impactIn = (
       bookedOutagesIn(booking).filter(({ vm }) => measure.machines.has(vm)),
     );
   };
-  playPart({ base, copied, failures: [failure], from: base.now, to: until, onBooking });
-  return impactOf({ name, perYear, at, until, lost }, disruption, measure, base);
+  const played = disaster && playDrawnDisaster(base, failure, disaster);
+  if (played) onBooking(played.booking);
+  else playPart({ base, copied, failures: [failure], from: base.now, to: until, onBooking });
+  const own = played ? new Map(played.lost.entries().filter(([vm]) => measure.machines.has(vm))) : lost;
+  return impactOf({ name, perYear, at, until, lost: own }, disruption, measure, base);
 };
 
 /** Whether a failure leaves nothing to take over. Restarting every machine is the slowest thing to play. */
@@ -145,7 +156,7 @@ const stopsAll = (
   { site, array, 'computer with local disks': local }: FailableParts,
 ): boolean =>
   name === 'allSites' ||
-  (name === 'sitePower' && site.length === 1) ||
+  ((name === 'sitePower' || name === 'siteDestroyed') && site.length === 1) ||
   (name === 'arrayFails' && array.length === 1 && local.length === 0);
 
 /**
@@ -155,16 +166,15 @@ const stopsAll = (
 const needsWitness = ({ clusters }: World, id: string): boolean =>
   clusters[id].quorumModel === 'DO' || clusters[id].nodes.length < 2;
 
-const OF_ONE_HOST: RateName[] = ['serverStops', 'parentCrash', 'operatorError', 'networkPath', 'localDisks'];
+const OF_ONE_HOST: RateName[] = ['serverStops', 'parentCrash', 'operatorError', 'networkPath'];
 
 /**
  * Whether an assumed standby host takes over after this kind of failure: only if the takeover and its lost data cost
- * less time than the repair.
+ * less time than the repair. Destroyed disks are always taken over, because their restore loses work too.
  */
 const isTakenOver = (name: RateName, money: Money): boolean => {
-  const lost = (minutes: number) => (minutes / 2) * (money.lostDataPercent / 100);
-  const waiting = money[`${name}Minutes`] + (name === 'localDisks' ? lost(60 * money.backupHours) : 0);
-  return OF_ONE_HOST.includes(name) && money.standbyMinutes + lost(money.standbyCopyMinutes) < waiting;
+  const takeover = money.standbyMinutes + (money.standbyCopyMinutes / 2) * (money.lostDataPercent / 100);
+  return name === 'localDisks' || (OF_ONE_HOST.includes(name) && takeover < money[`${name}Minutes`]);
 };
 
 /**
@@ -185,27 +195,28 @@ export const playsOf = (subject: Subject, measure: ImpactBasis): FailurePlay[] =
   const rates = ratesOf(money);
   return RATE_NAMES.flatMap((name) => {
     const takesOver = subject.hasStandby && isTakenOver(name, money);
-    // Calculated instead of played: next to days of rebuilding, boot time is negligible.
-    if (name === 'siteDestroyed' && things.site.length === 1)
-      return { name, standsFor: 0, play: () => totalOutage(world, name, measure) };
     const all = things[RATES[name].per].filter(
       (on) => !subject.idleSites?.includes(on) && (name !== 'witnessFails' || needsWitness(world, on)),
     );
     const repairMs = takesOver ? Math.round(money.standbyMinutes * MINUTE) : rates[name].repairMs;
+    // Until the takeover, a host without its disks is like one that has stopped.
+    const played = takesOver && name === 'localDisks' ? 'serverStops' : name;
     const play = (failure: DrawnFailure, perYear: number): FailureImpact => {
       if (!takesOver)
-        return impactIn(world, failure, perYear, measure, dataLostBy(world, failure, [...machines], money));
+        return impactIn(world, failure, perYear, measure, dataLostBy(world, failure, [...machines]));
       const own = [...machines].filter((vm) => world.vms[vm].lastHost === failure.on);
       const lost = new Map(own.map((vm) => [vm, (money.standbyCopyMinutes * MINUTE) / 2]));
-      return { ...impactIn(world, failure, perYear, measure, lost), isTakenOver: true };
+      return { ...impactIn(world, failure, perYear, measure, lost), name, isTakenOver: true };
     };
     const sample = (ids: readonly string[], max: number) =>
       new Map(all[0] in world.hosts ? sampleOf(world, ids, max) : ids.map((id) => [id, 1]));
     const targets = isOfDrives(name) ? new Map(sampleOfDrives(all)) : sample(all, maxHosts);
     const first = sample(stopsAll(name, things) ? [] : [...targets.keys()], MAX_HOSTS.atFirst);
     return [...targets].flatMap(([on, weight]) =>
-      typicalFailures(world, name, on, { repairMs, perYear: weight * rates[name].perYear })
-        .filter(({ failure, perYear }) => perYear > 0 && failure.scheduledFailures.length > 0)
+      typicalFailures(world, played, on, { repairMs, perYear: weight * rates[name].perYear })
+        .filter(
+          ({ failure, perYear }) => perYear > 0 && (failure.disaster ?? failure.scheduledFailures.length > 0),
+        )
         .map(({ failure, perYear }) => ({
           name,
           standsFor: first.get(on) ?? 0,
@@ -251,7 +262,7 @@ const impactCalculator = (open: World, measure: ImpactBasis) => {
       losses: [...ofServices(open, intervals, services), fixed],
       outages: down.map(() => fixed),
     };
-    const lost = sinceBackup(name === 'localDisks' || name === 'siteDestroyed' ? down : [], measure.money);
+    const lost = sinceBackup(open, name === 'localDisks' || name === 'siteDestroyed' ? down : []);
     return impactOf({ name, perYear: times * perYear, at: 0, until, lost }, disruption, measure, open);
   };
 };

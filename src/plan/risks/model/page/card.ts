@@ -17,6 +17,7 @@ import { evidenceText, evidenceFixText } from '../evidence-text.ts';
 import { overloadOf } from '../margin.ts';
 import { appliesToCluster, decidingIn, originText } from '../origins.ts';
 import { questionsOf, type OpenQuestion } from '../../../inventory-facts/model/in-risks.ts';
+import { recoveryText } from '../recovery.ts';
 import { fixScriptOf } from '../script.ts';
 import { lostDisksText, caseCellText, caseDowntimeText, lostWorkText } from '../text.ts';
 import { fixFor } from '../risk-text.ts';
@@ -51,6 +52,7 @@ const NOTHING = { place: null, fix: null, needsFiles: false, question: null };
 
 export const titleOf = ({ kind, subject, hosts }: FailureCase): string => {
   if (kind === 'maintenance') return `If ${hosts[1]} fails while ${hosts[0]} is in maintenance`;
+  if (kind === 'site') return `If ${subject} is destroyed`;
   return `If ${subject} ${kind === 'pair' ? 'fail' : 'fails'}`;
 };
 
@@ -131,7 +133,7 @@ const effectOf = (analysis: Analysis, row: RiskRow, risk: RiskSummary): RiskCard
   const [cell, { state, point, others }] = [risk.cell!, risk];
   const staying = cell.machines.filter(staysDown);
   const elsewhere = staying.filter(({ name }) => !row.machines.has(name)).length;
-  const reason = reasonText(point?.reasons ?? cell.reasons);
+  const reason = cell.recovery ? recoveryText(cell.recovery) : reasonText(point?.reasons ?? cell.reasons);
   return part(
     titleOf(analysis.cases[risk.place!]),
     sentences(

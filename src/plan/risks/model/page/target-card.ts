@@ -1,8 +1,13 @@
 /** The card of a tile whose failure is compared with a target. */
 import { sentences } from '../../../../simulation/domain/diagnosis/wording.ts';
 import { same } from '../../../../lib/same.ts';
-import { outcomeTimeText, roundedTimeText } from '../../../cost/model/cell-text.ts';
-import type { FailureOutcome } from '../../../cost/model/table.ts';
+import {
+  lostWorkText,
+  noWayBackText,
+  outcomeTimeText,
+  roundedTimeText,
+} from '../../../cost/model/cell-text.ts';
+import { type FailureOutcome, hasNoWayBack } from '../../../cost/model/table.ts';
 import type { Analysis } from '../analysis.ts';
 import { fixScriptOf } from '../script.ts';
 import {
@@ -32,15 +37,17 @@ export const caseIndexOfTarget = (
 const impactText = (outcome: FailureOutcome): string => {
   const { downtimeMs, lostWorkMs, note } = outcome;
   if (downtimeMs === null) return `The result is unknown${note ? `: ${note}` : ''}.`;
+  if (hasNoWayBack(outcome)) return `There is ${noWayBackText(outcome)}, because ${outcome.cause}.`;
   if (downtimeMs === 0) return 'No machine goes down.';
   const lost = lostWorkMs > 0 ? `, and up to ${roundedTimeText(lostWorkMs)} of work is lost` : '';
-  return `The longest outage lasts ${outcomeTimeText(outcome, 'about ')}${lost}.`;
+  return `The longest outage lasts ${outcomeTimeText(outcome, 'about ')}${lost}.${outcome.keepsData ? ' The array keeps its data.' : ''}`;
 };
 
 const headingOf = ({ outcome: { kind, shown }, tile }: TargetResult): string => {
   if (kind === 'patching') return 'While the hosts are patched';
   if (!shown) return tile.title;
-  if (kind === 'site') return `If ${shown.failure.subject} is destroyed`;
+  if (kind === 'storage' && shown.cell.recovery && shown.failure.kind === 'array')
+    return `If ${shown.failure.subject} is destroyed`;
   return shown.failure.kind === 'drive' ? `If ${shown.failure.subject} fail` : titleOf(shown.failure);
 };
 
@@ -49,14 +56,15 @@ const causeOf = ({ kind, shown, downtimeMs, overload, cause, excess }: FailureOu
   if (overload) return 'The machines restart, but overload the processors until the repair.';
   if (!downtimeMs) return '';
   if (!shown || kind === 'patching') return cause ? `Machines stop, because ${cause}.` : '';
-  if (shown.cell.failover) return 'An administrator must fail over to the copies.';
-  return kind === 'site' ? '' : reasonText(shown.cell.reasons);
+  if (shown.cell.failover && shown.cell.reasons.length === 0)
+    return 'An administrator must fail over to the copies.';
+  return shown.cell.recovery ? '' : reasonText(shown.cell.reasons);
 };
 
 const figureOf = (outcome: FailureOutcome) => ({
   value: outcomeTimeText(outcome),
   unit: '',
-  note: outcome.lostWorkMs > 0 ? `loses ${roundedTimeText(outcome.lostWorkMs)}` : '',
+  note: outcome.lostWorkMs > 0 ? `loses ${lostWorkText(outcome.lostWorkMs)}` : '',
 });
 
 const fixOfOffer = (

@@ -7,6 +7,7 @@ import { MINUTE } from '../../../../simulation/domain/units.ts';
 import { isSingle, caseLossOf, type Analysis, type CaseKind } from '../analysis.ts';
 import { decidingIn } from '../origins.ts';
 import { cellLabel, caseDowntimeText, KIND_LABELS, VERDICT_LABELS, verdictLabel } from '../text.ts';
+import { withoutWayBack } from '../recovery.ts';
 import { otherWeaknesses } from '../risk-text.ts';
 import { fixLabels } from './fix-text.ts';
 import { fixOf, type RiskSummary } from './risk.ts';
@@ -37,13 +38,13 @@ export const TITLES: Record<CaseKind, string> = {
   directory: 'A domain controller fails',
   siteLink: 'The site link fails',
   array: 'The array fails',
-  site: 'The site fails',
+  site: 'The site is destroyed',
   pair: 'Two hosts fail',
   maintenance: 'Host fails while patching',
 };
 const OF_SEVERAL: Partial<Record<CaseKind, string>> = {
   array: 'An array fails',
-  site: 'A site fails',
+  site: 'A site is destroyed',
   siteLink: 'A site link fails',
 };
 
@@ -86,10 +87,11 @@ const weakNote = (
 ): string => {
   const [fix, { point, cell }, [fault]] = [fixOf(risk), risk, cases[risk.place!].faults];
   if (cell!.verdict === 'losesDisks') return 'The copy is incomplete';
+  if (cell!.recovery?.lacksStore === false && withoutWayBack(cell!.recovery).length > 0) return 'No way back';
   if (fix) return `Fix: ${fixLabels(fix, row.hosts.size, broken).name}`;
   if (!point?.remedy && !isComplete) return isRunning ? 'Testing fixes…' : 'No fix was tested';
   if (cell!.failover) return 'Despite a manual failover';
-  if (fault.fault === 'sitePowerLoss') return 'Needs a second site';
+  if (fault.fault === 'datacenterDestroyed') return 'Needs a second site';
   if (fault.fault === 'arrayDown')
     return row.copied.has(String(fault.array)) ? 'Cannot fail over' : 'Needs a second copy';
   return cell!.verdict === 'unprotected' ? VERDICT_LABELS.unprotected : 'No tested fix';

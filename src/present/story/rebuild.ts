@@ -1,0 +1,36 @@
+/** What a fire means for a story's company without a second site: the engine's recovery plan, from the backup alone. */
+import { inOneSite } from '../../plan/cost/worker/one-site.ts';
+import { worstOfRecovery, withoutWayBack, type DisasterRecovery } from '../../plan/risks/model/recovery.ts';
+import { recoveryFrom } from '../../plan/risks/worker/disasters.ts';
+import { ASSUMED_STORE } from '../../simulation/domain/backup/stores.ts';
+import type { Fault } from '../../simulation/domain/faults.ts';
+import type { Scenario } from '../../simulation/domain/scenario.ts';
+import type { SimMs } from '../../simulation/domain/units.ts';
+import { createEngine } from '../../simulation/engine/engine.ts';
+import { cachedIn } from '../../lib/cached-in.ts';
+
+const played = (scenario: Scenario): DisasterRecovery => {
+  const { world } = createEngine(scenario);
+  const site = Object.values(world.sites).at(0);
+  const fire: Fault = site ? { kind: 'siteDestroyed', site: site.id } : { kind: 'datacenterDestroyed' };
+  return recoveryFrom({ world }, fire);
+};
+
+const known = new WeakMap<Scenario, DisasterRecovery>();
+
+/**
+ * A story that tells of rebuilding presumes a backup. If its datacenter has none that survives the fire, it gets the
+ * store that Plan offers.
+ */
+export const rebuildOf = (scenario: Scenario): DisasterRecovery =>
+  cachedIn(known, scenario, () => {
+    const { world } = createEngine(scenario);
+    const alone = (Object.keys(world.sites).length > 1 && inOneSite(scenario)) || scenario;
+    const own = Object.keys(world.stores).length > 0 && played(alone);
+    return own && withoutWayBack(own).length === 0
+      ? own
+      : played({ ...alone, backupStores: [ASSUMED_STORE] });
+  });
+
+/** The time from the fire until the last machine is restored. */
+export const rebuildMsIn = (scenario: Scenario): SimMs => worstOfRecovery(rebuildOf(scenario)).downtimeMs;

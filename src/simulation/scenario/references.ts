@@ -102,6 +102,7 @@ const IN_DESIGN = {
     for (const cluster of guestClusters ?? []) cluster.active ||= cluster.members[0];
     keepWhole(servers, (server) => follow(server, ['vm'], changed));
     inServices(scenario, 'vms', changed);
+    inEach(scenario.backupStores, ['machines'], changed);
     inShares(scenario, changed);
     for (const { replica } of vms) if (replica) follow(replica, ['excludedDisks'], ofDisk(changed));
     if (money?.perHour)
@@ -127,7 +128,8 @@ const IN_DESIGN = {
     keepWhole(scenario.arrays, ({ pool }) => !pool || follow(pool, ['cluster'], changed));
     inReplicas(scenario, changed);
   },
-  site: ({ hosts, arrays, servers, clusters, siteLinks }, changed) => {
+  site: ({ hosts, arrays, servers, clusters, siteLinks, backupStores }, changed) => {
+    inEach(backupStores, ['site'], changed);
     inEach([...hosts, ...arrays, ...(servers ?? [])], ['site'], changed);
     inEach(clusters, ['preferredSite'], changed);
     keepWhole(siteLinks, (link) => follow(link, ['between'], changed) && link.between.length === 2);
@@ -177,6 +179,7 @@ const IN_DESIGN = {
   },
   hostGroup: ({ hostGroups }, changed) => inEach(hostGroups, ['parent'], changed),
   siteLink: () => {},
+  store: () => {},
 } satisfies Record<string, (scenario: Scenario, changed: Changed) => void>;
 
 export type NamedKind = keyof typeof IN_DESIGN;

@@ -20,6 +20,8 @@ export type SiteRow = ScenarioSite & Assumable;
 export const ensureSites = ({ scenario }: Workspace): SiteRow[] => {
   if (scenario.sites?.length) return scenario.sites;
   for (const member of [...scenario.hosts, ...scenario.arrays]) member.site = DEFAULT_SITE.firstSite;
+  for (const store of scenario.backupStores ?? [])
+    if (store.outside === false) store.site = DEFAULT_SITE.firstSite;
   return (scenario.sites = [{ name: DEFAULT_SITE.firstSite, fileServers: [], assumed: ['name'] }]);
 };
 
@@ -152,6 +154,7 @@ export const moveHost = (workspace: Workspace, host: ScenarioHost, to: ScenarioC
     to.nodes.push(host.name);
     delete host.os;
     delete host.bare;
+    delete host.inDomain;
   }
   removeEmptyClusters(workspace);
 };

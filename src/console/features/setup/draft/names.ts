@@ -36,6 +36,7 @@ const KINDS: Record<NamedKind, [noun: string, taken: (workspace: Workspace) => S
   guestCluster: ['Guest cluster', takenIn(({ guestClusters }) => guestClusters)],
   service: ['Service', takenIn(({ services }) => services)],
   hostGroup: ['Host group', takenIn(({ hostGroups }) => hostGroups)],
+  store: ['Backup', takenIn(({ backupStores }) => backupStores?.map(({ name }) => ({ name })))],
   siteLink: ['Link', takenIn(({ siteLinks }) => siteLinks)],
 };
 

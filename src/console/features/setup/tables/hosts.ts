@@ -5,7 +5,7 @@ import { LOCAL_DISKS } from '../../../../simulation/domain/storage/local-disks.t
 import { LARGEST } from '../../../../simulation/domain/versions/versions.ts';
 import { isAssumed } from '../../../../simulation/domain/setup/assumed.ts';
 import { count, GB, gbText, gigabytes } from '../draft/amounts.ts';
-import { completions, labelField, marked, numberColumn } from '../draft/fields.ts';
+import { checkField, completions, labelField, marked, numberColumn } from '../draft/fields.ts';
 import { addCluster, addHost, moveHost, removeHosts } from '../draft/hosts.ts';
 import { checkName, nameColumn, nameField, rename, takeName } from '../draft/names.ts';
 import { neededMB } from '../draft/placement.ts';
@@ -123,6 +123,21 @@ const COLUMNS: Column<ScenarioHost>[] = [
     headings: 'logical(processors|cpus)|cpus?|threads',
   }),
   disks,
+  {
+    id: 'inDomain',
+    title: 'In the domain',
+    hint: 'Ransomware that takes over the domain spares a single host outside it.',
+    kind: 'check',
+    width: 80,
+    isRare: true,
+    field: (host, workspace) =>
+      isCluster(workspace.ownerOf(host.name))
+        ? null
+        : checkField(
+            host.inDomain ?? true,
+            (isIn) => void (isIn ? delete host.inDomain : (host.inDomain = false)),
+          ),
+  },
   {
     id: 'install',
     title: 'Installation',

@@ -6,8 +6,9 @@ import type { Column, Field, CellRefusal, Table } from '../draft/table.ts';
 import type { Workspace } from '../draft/workspace.ts';
 import { ARRAY_COPIES } from './array-copies.ts';
 import { REPLICAS } from './replicas.ts';
+import { BACKUPS } from './backups.ts';
 
-type FieldId = 'name' | 'place' | 'schedule' | 'keep' | 'guard';
+type FieldId = 'name' | 'place' | 'schedule' | 'keep' | 'guard' | 'rate';
 
 export type ProtectionRow = {
   kind: ProtectionKind;
@@ -36,7 +37,7 @@ export type ProtectionKind = {
 };
 
 /** The first kind that takes a new row's text gets it. */
-const PROTECTION_KINDS: readonly ProtectionKind[] = [REPLICAS, ARRAY_COPIES];
+const PROTECTION_KINDS: readonly ProtectionKind[] = [REPLICAS, ARRAY_COPIES, BACKUPS];
 
 export const protectionRows = (workspace: Workspace): ProtectionRow[] =>
   PROTECTION_KINDS.flatMap((kind) => kind.rows(workspace));
@@ -64,6 +65,7 @@ const COLUMNS = [
   column('schedule', 'Schedule', 'text', 130),
   column('keep', 'Points kept', 'number', 64),
   column('guard', 'Offline or locked', 'choice', 90),
+  { ...column('rate', 'Restore, MB/s', 'number', 70), isRare: true },
   machines,
 ];
 

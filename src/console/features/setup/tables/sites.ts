@@ -70,8 +70,10 @@ export const SITES: Table<SiteRow> = {
   columns: () => COLUMNS,
   add: (workspace, text) => ({ row: addSite(workspace, text) }),
   remove: (workspace, sites) => {
-    const { hosts, arrays } = workspace.scenario;
-    const members = [...hosts, ...arrays].filter(({ site }) => sites.some(({ name }) => name === site));
+    const { hosts, arrays, backupStores = [] } = workspace.scenario;
+    const members = [...hosts, ...arrays, ...backupStores].filter(({ site }) =>
+      sites.some(({ name }) => name === site),
+    );
     if (members.length === 0) return void removeNamed(workspace, 'site', ensureSites(workspace), sites);
     return {
       reason: `${members[0].site} still contains ${listed(members.map(({ name }) => name))}.`,

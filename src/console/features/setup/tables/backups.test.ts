@@ -1,0 +1,52 @@
+import { describe, expect, it } from 'vitest';
+import { Entering, proposed } from '../testing/entering.ts';
+import { HOSTS } from './hosts.ts';
+import { MACHINES } from './machines.ts';
+import { PROTECTION } from './protection.ts';
+import { SITES } from './sites.ts';
+
+const withNas = () =>
+  new Entering(proposed({ os: '2022', secondSite: 'replicaHost' })).type(PROTECTION, 'NAS');
+
+const nasIn = ({ saved }: Entering) => saved.backupStores!.find(({ name }) => name === 'NAS');
+
+describe('backup stores in Setup', () => {
+  it('given typed settings, then the file has them, and follows a renamed site', () => {
+    const entering = withNas()
+      .type(PROTECTION, 'NAS', {
+        Place: 'Site B',
+        Schedule: 'every 6 h at 1:30',
+        'Points kept': '28',
+        'Offline or locked': 'immutable',
+      })
+      .type(SITES, 'Site B', { Site: 'Warehouse' });
+    expect(nasIn(entering)).toEqual({
+      name: 'NAS',
+      site: 'Warehouse',
+      everyHours: 6,
+      firstAt: '01:30',
+      keep: 28,
+      protection: 'immutable',
+    });
+  });
+
+  it('given a machine that is left out, then the store lists the others by their present names', () => {
+    const entering = withNas();
+    const [first, second, ...others] = entering.saved.vms.map(({ name }) => name);
+    const column = entering.saved.backupStores!.length > 1 ? 'NAS' : 'Backup';
+    entering.type(MACHINES, first, { [column]: 'No' }).type(MACHINES, second, { Name: 'RENAMED' });
+    expect(nasIn(entering)!.machines).toEqual(['RENAMED', ...others]);
+    expect(nasIn(entering.type(MACHINES, first, { [column]: 'Yes' }))!.machines).toBeUndefined();
+  });
+
+  it('given a schedule that is no time, then the cell says so', () => {
+    expect(withNas().type(PROTECTION, 'NAS', { Schedule: 'Daily at 25:00' }).problems).toEqual([
+      expect.stringContaining('25:00 is no time of day.'),
+    ]);
+  });
+
+  it('given a single host that is taken out of the domain, then the file says so', () => {
+    const { saved } = withNas().type(HOSTS, 'HVREPLICA01', { 'In the domain': 'No' });
+    expect(saved.hosts.at(-1)).toMatchObject({ inDomain: false });
+  });
+});

@@ -1,0 +1,187 @@
+/** Backup stores in Protection: one row for each. */
+import {
+  DEFAULT_STORE,
+  MAX_STORES,
+  PROTECTION_LABELS,
+  STORE_LIMITS,
+  TIME_OF_DAY_PATTERN,
+  type ScenarioStore,
+} from '../../../../simulation/domain/backup/stores.ts';
+import { cleanName } from '../../../../simulation/domain/names.ts';
+import type { ScenarioVm } from '../../../../simulation/domain/scenario.ts';
+import { count, minutes, minutesText, readNumber, type Measure } from '../draft/amounts.ts';
+import { choiceField, completions, numberField, type Choices } from '../draft/fields.ts';
+import { checkName, rename, takeName } from '../draft/names.ts';
+import type { Field } from '../draft/table.ts';
+import { removeFrom, type Workspace } from '../draft/workspace.ts';
+import type { ProtectionKind, ProtectionRow } from './protection.ts';
+import { followNames } from '../../../../simulation/scenario/references.ts';
+
+const OUTSIDE = 'Outside';
+const IN_THE_ROOM = 'In the server room';
+
+const RATE: Measure = {
+  min: STORE_LIMITS.restoreMBs[0],
+  max: STORE_LIMITS.restoreMBs[1],
+  unit: 'MB/s',
+  units: [{ name: 'MB/s', spelled: 'mbs', factor: 1 }],
+};
+const INTERVAL = minutes(60 * STORE_LIMITS.everyHours[0], 60 * STORE_LIMITS.everyHours[1], 'h');
+
+const GUARDS = [
+  ['online', 'No'],
+  ['offline', PROTECTION_LABELS.offline],
+  ['immutable', 'Locked'],
+] as const;
+
+const guardIn = (text: string) =>
+  /immut|worm|lock/i.test(text)
+    ? 'immutable'
+    : /tape|rotat|air/i.test(text)
+      ? 'offline'
+      : /online/i.test(text)
+        ? 'online'
+        : undefined;
+
+/** The usual kinds of store. A line of 200 Mbit/s carries 20 MB/s, and cloud stores usually lock a backup for 30 days. */
+const KINDS: readonly [
+  name: string,
+  words: RegExp,
+  isInside: boolean,
+  settings: Omit<ScenarioStore, 'name'>,
+][] = [
+  ['NAS', /nas|synology|qnap/i, true, {}],
+  ['Cloud backup', /cloud|s3|azure/i, false, { protection: 'immutable', keep: 30, restoreMBs: 20 }],
+  ['Offline disks', /offline|tape|lto|rotat|usb/i, false, { protection: 'offline', keep: 7 }],
+];
+
+const placesIn = ({ scenario: { sites = [] } }: Workspace): Choices<string> =>
+  [...(sites.length > 0 ? sites.map(({ name }) => name) : [IN_THE_ROOM]), OUTSIDE].map((it) => [it, it]);
+
+const moveTo = (store: ScenarioStore, place: string, { scenario: { sites = [] } }: Workspace): void => {
+  delete store.site;
+  delete store.outside;
+  if (sites.some(({ name }) => name === place)) store.site = place;
+  else if (place === IN_THE_ROOM) store.outside = false;
+};
+
+const INTERVALS: Record<string, number | undefined> = { daily: 24, nightly: 24, hourly: 1, weekly: 168 };
+
+/** Reads texts such as "Daily at 22:00", "Every 4 h" and "23:30". */
+const scheduleField = (store: ScenarioStore): Field => {
+  const { everyHours = DEFAULT_STORE.everyHours, firstAt = DEFAULT_STORE.firstAt } = store;
+  return {
+    text: everyHours === 24 ? `Daily at ${firstAt}` : `Every ${minutesText(60 * everyHours)}`,
+    suggest: (typed) => completions([`Daily at ${firstAt}`, 'Every 4 h', 'Every 1 h', 'Weekly'], typed),
+    write: (text, style) => {
+      const [, rest, clock] = /^(?:every\s*)?(.*?)\s*(?:(?:at|from)?\s*(\d?\d:\d\d))?$/is.exec(text)!;
+      const time = clock?.padStart(5, '0') ?? firstAt;
+      if (!TIME_OF_DAY_PATTERN.test(time))
+        return { reason: `${time} is no time of day.`, next: 'Enter a time such as 22:00.' };
+      const named =
+        rest === '' && clock
+          ? everyHours
+          : Object.hasOwn(INTERVALS, rest.toLowerCase()) && INTERVALS[rest.toLowerCase()];
+      const read = named ? 60 * named : readNumber(rest, INTERVAL, style);
+      return typeof read === 'number'
+        ? void Object.assign(store, { everyHours: read / 60, firstAt: time })
+        : read;
+    },
+  };
+};
+
+const coverOf = (store: ScenarioStore, { scenario }: Workspace): ProtectionRow['cover'] => {
+  let names: Set<string> | undefined;
+  const has = ({ name }: ScenarioVm) => !store.machines || (names ??= new Set(store.machines)).has(name);
+  return {
+    has,
+    set: (vm, isOn) => {
+      if (has(vm) === isOn) return undefined;
+      delete store.assumed;
+      const all = store.machines ?? scenario.vms.map(({ name }) => name);
+      store.machines = isOn ? [...all, vm.name] : all.filter((name) => name !== vm.name);
+      // A store with every machine also takes those that are added later, and the physical servers.
+      if (store.machines.length === scenario.vms.length) delete store.machines;
+      names = undefined;
+      return undefined;
+    },
+  };
+};
+
+const rowFor = (workspace: Workspace, store: ScenarioStore): ProtectionRow => {
+  /** Whoever types into an assumed store has confirmed it. */
+  const own = (field: () => Field) => (): Field => ({
+    ...field(),
+    isAssumed: store.assumed ?? false,
+    write: (text, style) => field().write!(text, style) ?? void delete store.assumed,
+  });
+  const place = () => store.site ?? (store.outside === false ? IN_THE_ROOM : OUTSIDE);
+  const guard = () => new Map<string, string>(GUARDS).get(store.protection ?? DEFAULT_STORE.protection)!;
+  const setName = (text: string) => {
+    const [named, name] = [{ name: store.name }, cleanName(text)];
+    const refusal = checkName(workspace, 'store', name, store.name);
+    if (!refusal) rename(workspace, 'store', named, name);
+    store.name = named.name;
+    return refusal;
+  };
+  return {
+    kind: BACKUPS,
+    get name() {
+      return store.name;
+    },
+    fields: {
+      name: own(() => ({ text: store.name, write: setName })),
+      place: own(() =>
+        choiceField(
+          place(),
+          () => placesIn(workspace),
+          (it) => moveTo(store, it, workspace),
+          (text) => (/cloud|off.?site|home/i.test(text) ? OUTSIDE : undefined),
+        ),
+      ),
+      schedule: own(() => scheduleField(store)),
+      keep: own(() =>
+        numberField(
+          store.keep ?? DEFAULT_STORE.keep,
+          count(...STORE_LIMITS.keep),
+          (it) => void (store.keep = it),
+        ),
+      ),
+      guard: own(() =>
+        choiceField(
+          guard(),
+          () => GUARDS,
+          (it) => void (store.protection = it),
+          guardIn,
+        ),
+      ),
+      rate: own(() =>
+        numberField(store.restoreMBs ?? DEFAULT_STORE.restoreMBs, RATE, (it) => void (store.restoreMBs = it)),
+      ),
+    },
+    cover: coverOf(store, workspace),
+    remove: () => {
+      removeFrom(ownStoresIn(workspace), [store]);
+      followNames(workspace.scenario, 'store', new Map([[store.name, null]]));
+    },
+  };
+};
+
+const storesIn = ({ scenario }: Workspace): readonly ScenarioStore[] => scenario.backupStores ?? [];
+const ownStoresIn = ({ scenario }: Workspace): ScenarioStore[] => (scenario.backupStores ??= []);
+
+export const BACKUPS: ProtectionKind = {
+  title: 'Backup',
+  headings: 'backups?|backedup|sicherung',
+  rows: (workspace) => storesIn(workspace).map((store) => rowFor(workspace, store)),
+  suggest: (workspace) => (storesIn(workspace).length < MAX_STORES ? KINDS.map(([name]) => name) : []),
+  add: (workspace, text) => {
+    // A replica or an array copy that found no place is no backup of that name.
+    if (/^(replica|copy of)/i.test(text) || storesIn(workspace).length >= MAX_STORES) return null;
+    const [, , isInside, settings] = KINDS.find(([, words]) => words.test(text)) ?? [];
+    const store: ScenarioStore = { name: takeName(workspace, 'store', text), ...settings };
+    if (isInside) moveTo(store, placesIn(workspace)[0][0], workspace);
+    ownStoresIn(workspace).push(store);
+    return rowFor(workspace, store);
+  },
+};

@@ -54,6 +54,7 @@ const lossText = ({ loss }: DatacenterForecast): string => {
       : `everyone works again after about ${time}`,
     keptWorking: `${service ?? 'everyone'} keeps working`,
     waitsForYou: `${service ? `${service} waits` : 'people wait'} for an administrator`,
+    someStayDown: 'some machines stay down',
   }[loss.outcome];
   return `If ${loss.host} fails, ${outcome}.`;
 };

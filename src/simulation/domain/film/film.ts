@@ -36,7 +36,8 @@ export type FilmEnding = Pick<IncidentEnding, 'parts' | 'machine'> & {
   ways: MigrationWays | null;
 };
 
-export const FILM_OUTCOMES = ['worksAgain', 'keptWorking', 'waitsForYou'] as const;
+/** `someStayDown`: the recovery from a disaster has brought back what it could. */
+export const FILM_OUTCOMES = ['worksAgain', 'keptWorking', 'waitsForYou', 'someStayDown'] as const;
 
 export type Film = {
   /** The last action that had been taken when the film was played. */

@@ -6,8 +6,8 @@ import type { Film } from './film.ts';
 /** The clock runs at `speed` until `to`. */
 export type PaceLeg = { to: SimMs; speed: number };
 
-/** A day in a second. A person can still follow the clock. */
-export const MAX_SPEED = 86_400;
+/** A hundred days in a second, so that even the longest wait of a disaster fits into one scene. */
+export const MAX_SPEED = 8_640_000;
 
 /** Long enough to read the band and find what moves. */
 const SCENE_MS = 5 * SECOND;

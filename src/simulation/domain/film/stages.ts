@@ -3,6 +3,7 @@ import type { SimEventName } from '../events.ts';
 import type { Ids } from '../ids.ts';
 import type { IncidentPart } from '../services/business-impact.ts';
 import { SECOND, type SimMs } from '../units.ts';
+import { DISASTER_STEPS } from './disaster-steps.ts';
 
 /** A label can name one object of its record, in braces. `isOfMove`: it is a stage of a migration. */
 export type Stage = Pick<IncidentPart, 'label' | 'kind'> & { isOfMove?: true };
@@ -111,6 +112,21 @@ export const STEP_STAGES: ReadonlyMap<string, Stage> = new Map([
   ['Take offline, change the owner node, bring online', HANDOVER],
   ['Copy memory while the virtual machine is running', COPY_MEMORY],
 ]);
+
+/** The stages of a recovery from a disaster, by the step of the outage. */
+export const DISASTER_STAGES: Readonly<Record<string, Stage>> = {
+  [DISASTER_STEPS.unnoticed]: { label: DISASTER_STEPS.unnoticed, kind: 'down' },
+  [DISASTER_STEPS.unordered]: WAIT_FOR_YOU,
+  [DISASTER_STEPS.containing]: wait(DISASTER_STEPS.containing),
+  [DISASTER_STEPS.directory]: work(DISASTER_STEPS.directory),
+  [DISASTER_STEPS.assessing]: wait(DISASTER_STEPS.assessing),
+  [DISASTER_STEPS.hardware]: wait(DISASTER_STEPS.hardware),
+  [DISASTER_STEPS.hosts]: wait(DISASTER_STEPS.hosts),
+  [DISASTER_STEPS.queued]: work(DISASTER_STEPS.queued),
+  [DISASTER_STEPS.copying]: work('Restore {vm}'),
+  [DISASTER_STEPS.installing]: work('Reinstall {vm}'),
+  [DISASTER_STEPS.repairing]: work(DISASTER_STEPS.repairing),
+};
 
 /** The events with which a machine that has kept its memory runs again, by how it moved. */
 export const MOVE_EVENTS: ReadonlyMap<SimEventName, 'live' | 'quick'> = new Map([

@@ -4,6 +4,7 @@ import type { ClusterId, GroupId } from '../ids.ts';
 import type { Outage, Vm } from '../records/virtual-machines.ts';
 import type { SimMs } from '../units.ts';
 import { afterFreeze } from './freezes.ts';
+import { DISASTER_STEPS, disasterStepsOf } from '../film/disaster-steps.ts';
 
 export type OutagePhase = { label: string; ms: number; tone: 'error' | 'busy' };
 
@@ -144,8 +145,30 @@ export const outageStepsOf = (
 ): OutageStep[] => {
   const { from, to, frozenUntil } = outage;
   const later = frozenUntil === to ? [] : recordedSteps(vm, afterFreeze(outage), events, cluster);
-  return frozenUntil === undefined ? later : [{ label: 'Frozen', at: from }, ...later];
+  const steps = frozenUntil === undefined ? later : [{ label: 'Frozen', at: from }, ...later];
+  const disaster = disasterStepsOf(vm, outage, events);
+  if (!disaster) return steps;
+  const { until, steps: waits } = disaster;
+  const [first, ...others] = waits;
+  const before = steps.filter(({ at }) => at < first.at);
+  return [
+    ...before,
+    { ...first, at: Math.max(first.at, from) },
+    ...others,
+    ...steps.filter(({ at }) => at >= until),
+  ];
 };
+
+const WAITS: ReadonlySet<string> = new Set([
+  'Down',
+  'Frozen',
+  DETECTION,
+  'Unmonitored',
+  'Paused-Critical',
+  DISASTER_STEPS.unnoticed,
+  DISASTER_STEPS.unordered,
+  DISASTER_STEPS.hardware,
+]);
 
 /** `isShared`: the virtual machine is on a Cluster Shared Volume. */
 export const outagePhasesOf = (steps: readonly OutageStep[], end: SimMs, isShared: boolean): OutagePhase[] =>
@@ -154,8 +177,6 @@ export const outagePhasesOf = (steps: readonly OutageStep[], end: SimMs, isShare
       // A shared volume stays where it is.
       label: label === 'Disk' && isShared ? 'Owner' : label,
       ms: (all[i + 1]?.at ?? end) - at,
-      tone: ['Down', 'Frozen', DETECTION, 'Unmonitored', 'Paused-Critical'].includes(label)
-        ? 'error'
-        : 'busy',
+      tone: WAITS.has(label) ? 'error' : 'busy',
     }))
     .filter(({ ms }) => ms > 0);

@@ -4,6 +4,7 @@ import { isActionEvent } from '../../domain/film/film.ts';
 import {
   ARBITRATE,
   DETECT,
+  DISASTER_STAGES,
   HANDOVER,
   LIVE_PAUSE,
   MOVE_DISK,
@@ -36,7 +37,15 @@ import { nameIn } from '../checks/names.ts';
 import { chainOf, eventOf, eventsSince } from '../kernel/history.ts';
 import { allOf } from '../kernel/small-tables.ts';
 import type { World } from '../kernel/world.ts';
-import { consequencesOf, overlaid, stepSpansOf, taskSpansIn, type StageSpan } from './recorded-work.ts';
+import {
+  consequencesOf,
+  named,
+  overlaid,
+  stepSpansOf,
+  taskSpansIn,
+  type StageSpan,
+} from './recorded-work.ts';
+import { isDisasterEvent } from '../../domain/film/disaster-steps.ts';
 
 /**
  * The stage of each step of an outage that is its own reason. For the others, such as being down or off, the recorded
@@ -59,6 +68,7 @@ const STAGES: Partial<Record<string, Stage>> = {
   Convert: work('Convert'),
   Pause: LIVE_PAUSE,
   'Shut down': SHUT_DOWN,
+  ...DISASTER_STAGES,
 };
 
 const ENDS_OF_ISOLATION: ReadonlySet<SimEventName> = new Set<SimEventName>([
@@ -98,7 +108,8 @@ type Known = { world: World; events: readonly SimEvent[]; origin: SimEvent | und
 const knownOf = (world: World, because: SimEventId, vm?: Vm): Known => {
   const chain = chainOf(world.history, because);
   // The steps depend on what led to the outage, too.
-  return { world, vm, origin: chain.at(0), events: eventsSince(world.history, chain.at(-2)?.id ?? because) };
+  const first = chain.find(isDisasterEvent) ?? chain.at(-2);
+  return { world, vm, origin: chain.at(0), events: eventsSince(world.history, first?.id ?? because) };
 };
 
 /**
@@ -168,7 +179,7 @@ export const marksOfOutage = (world: World, outage: AnyOutage): StageMark[] => {
   const marks = steps.flatMap(({ label, at }, i): StageMark[] => {
     const [stage, span] = [STAGES[label], { from: at, to: steps.at(i + 1)?.at ?? to }];
     if (stage === DETECT) return detection(known, span);
-    if (stage && stage !== WAIT_FOR_STORAGE) return [{ ...stage, at }];
+    if (stage && stage !== WAIT_FOR_STORAGE) return [{ ...named(world, stage, { vm: vm?.id }), at }];
     const reasons = reasonsIn(known, span);
     return stage && reasons.at(0)?.label !== WAIT_FOR_YOU.label ? [{ ...stage, at }] : reasons;
   });

@@ -16,7 +16,8 @@ export const consequencesOf = (causes: readonly SimEvent[], events: readonly Sim
   return events.filter(({ id, cause }) => (ids.has(id) || ids.has(cause)) && ids.add(id));
 };
 
-const named = (world: World, stage: Stage, ids: { [K in keyof Ids]?: Ids[K] | null }): Stage => ({
+/** Puts the name of its object into the label of a stage. */
+export const named = (world: World, stage: Stage, ids: { [K in keyof Ids]?: Ids[K] | null }): Stage => ({
   ...stage,
   label: stage.label.replace(/\{(\w+)\}/, (_, key: keyof Ids) => nameIn(world)(ids[key]!)),
 });

@@ -5,6 +5,7 @@ import type { SimEventId } from '../../../domain/ids.ts';
 import { DAY, MINUTE, type SimMs } from '../../../domain/units.ts';
 import { allOf } from '../../kernel/small-tables.ts';
 import type { World } from '../../kernel/world.ts';
+import { recoveryReachOf } from './recovery.ts';
 
 /** Longer than any wait for a timer that follows from an action: a host may take 20 min to shut down. */
 export const QUIET_MS = 30 * MINUTE;
@@ -49,6 +50,8 @@ export class Activity {
   readonly #seen = new Set<string>();
   readonly #unrelated = new Set<SimEventId>();
   #awaited: (readonly SimEventName[])[] = [];
+  /** The work on a disaster is silent for weeks, but knows when it goes on. */
+  #recoveryUntil = 0;
 
   constructor(world: World, action: SimEvent) {
     this.#world = world;
@@ -58,10 +61,8 @@ export class Activity {
   /** The latest time at which an event can still belong to the action. */
   get reach(): SimMs {
     const { at } = this.last;
-    return Math.min(
-      at + QUIET_WORK_MS,
-      this.#awaited.length > 0 ? Infinity : Math.max(this.#jobEnd, at + QUIET_MS),
-    );
+    const ofWork = this.#awaited.length > 0 ? Infinity : Math.max(this.#jobEnd, at + QUIET_MS);
+    return Math.max(this.#recoveryUntil, Math.min(at + QUIET_WORK_MS, ofWork));
   }
 
   /** When the jobs that had started by the last event end. */
@@ -70,6 +71,11 @@ export class Activity {
       (end, { startedAt, endedAt }) => (startedAt <= this.last.at ? Math.max(end, endedAt ?? Infinity) : end),
       0,
     );
+  }
+
+  /** To be called whenever the world has changed. */
+  noteWork(): void {
+    this.#recoveryUntil = Math.max(this.#recoveryUntil, recoveryReachOf(this.#world));
   }
 
   note(event: SimEvent): void {

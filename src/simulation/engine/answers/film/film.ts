@@ -22,6 +22,7 @@ import { QUIET_MS, type Activity } from './activity.ts';
 import { movesIn, waysOf } from './moves.ts';
 import { playAhead } from './play-ahead.ts';
 import { spansOf, workOf } from './work.ts';
+import { isRecovery, recoveryFilmOf } from './recovery.ts';
 
 /** An action that is over sooner has no bar. */
 const MIN_BAR_MS = SECOND;
@@ -132,6 +133,10 @@ function* describe(played: Played, now: SimMs): Sliced<Omit<Film, 'because' | 's
   const incident = incidents.at(-1);
   const to = incident?.isOpen ? stopOf(played, incident) : Math.max(last.at, incident?.to ?? 0);
   const span = { from, to };
+  const returnsAt = incidents.flatMap((it) => (it.isOpen ? [] : it.to));
+  const whole = { from, to: Math.max(to, last.at) };
+  const recovery = incident && isRecovery(world, whole) && recoveryFilmOf(world, incidents[0], whole);
+  if (recovery) return { ...recovery, from, to: recovery.scenes.at(-1)!.to, returnsAt };
   const work = workOf(
     world,
     events.filter(({ id }) => id <= last.id),
@@ -144,7 +149,7 @@ function* describe(played: Played, now: SimMs): Sliced<Omit<Film, 'because' | 's
   const film = {
     ...span,
     scenes: scenes.map((it) => ({ label: it.label, kind: it.kind, from: it.from, to: it.to })),
-    returnsAt: incidents.flatMap((it) => (it.isOpen ? [] : it.to)),
+    returnsAt,
     ending: null,
   };
   if (!incident) return { ...film, outcome: 'keptWorking', ending: endingOfRecords(played, work) };

@@ -30,7 +30,10 @@ export function* playAhead(
   const activity = new Activity(after, action);
   const steps = [...planned];
   for (let seen = action.id; ;) {
-    if (seen < after.nextFact) for (const event of eventsSince(after.history, seen)) activity.note(event);
+    if (seen < after.nextFact) {
+      activity.noteWork();
+      for (const event of eventsSince(after.history, seen)) activity.note(event);
+    }
     seen = after.nextFact;
     const at = Math.min(engine.nextAt() ?? Infinity, steps.at(0)?.at ?? Infinity);
     const quietUntil = Math.max(world.now, activity.last.at) + QUIET_MS;

@@ -1,0 +1,89 @@
+/** The steps of an outage that a disaster caused, up to the moment at which the machine has files again. */
+import { jobLabel, type JobKind } from '../actions/job-labels.ts';
+import type { SimEvent, SimEventName } from '../events.ts';
+import { isDisaster } from '../faults/disaster-faults.ts';
+import type { Outage, Vm } from '../records/virtual-machines.ts';
+import type { SimMs } from '../units.ts';
+
+export const DISASTER_STEPS = {
+  unnoticed: 'Nobody notices',
+  unordered: 'Wait for you',
+  containing: 'Contain the attack',
+  directory: 'Recover the directory',
+  assessing: 'Assess the damage',
+  hardware: 'Wait for new hardware',
+  hosts: 'Start the hosts',
+  queued: 'Restore other machines',
+  copying: 'Restore',
+  installing: 'Reinstall',
+  repairing: 'Repair the directory',
+} as const;
+
+type Step = keyof typeof DISASTER_STEPS;
+
+export const isDisasterEvent = ({ kind, data }: SimEvent): boolean =>
+  kind === 'faultInjected' && isDisaster({ kind: String(data!.kind) });
+
+const OWN_WORK: Partial<Record<SimEventName, Step>> = {
+  restoreWriting: 'copying',
+  installBegan: 'installing',
+  directoryRepairing: 'repairing',
+};
+const HAS_FILES: ReadonlySet<SimEventName> = new Set<SimEventName>([
+  'backupRestored',
+  'vmInstalled',
+  'vmCopiedBack',
+]);
+
+const isOrder = ({ kind, data }: SimEvent, ...jobs: JobKind[]): boolean =>
+  kind === 'ordered' && jobs.some((job) => data!.command === jobLabel(job));
+
+/** Returns the step that an event about something else begins for a machine that is still waiting. */
+const nextWait = (step: Step, event: SimEvent, needsHardware: boolean): Step => {
+  const { kind } = event;
+  if (kind === 'attackNoticed' || kind === 'attackContained' || kind === 'directoryRecovered')
+    return 'unordered';
+  if (isOrder(event, 'containAttack')) return 'containing';
+  if (isOrder(event, 'recoverDirectory')) return 'directory';
+  if (needsHardware && isOrder(event, 'replaceHardware')) return 'hardware';
+  if (kind === 'hardwareReplaced' && step === 'hardware') return 'hosts';
+  if (step === 'unordered' && isOrder(event, 'restoreMachines', 'installAnew')) return 'assessing';
+  return kind === 'restoreWriting' && ['unordered', 'assessing', 'hosts'].includes(step) ? 'queued' : step;
+};
+
+/**
+ * Returns null for any other outage, also for one that a replica ended after a destruction: it has the steps of a
+ * failover. From `until` on, the steps are those of any start.
+ */
+export const disasterStepsOf = (
+  vm: Vm,
+  { from, to, because }: Outage,
+  all: readonly SimEvent[],
+): { steps: { label: string; at: SimMs }[]; until: SimMs } | null => {
+  const strike = all.find(
+    (it) => it.at <= (to ?? Infinity) && (it.at >= from || it.id > because) && isDisasterEvent(it),
+  );
+  if (!strike) return null;
+  const events = all.filter(({ id, at }) => id > strike.id && at <= (to ?? Infinity));
+  const own = events.filter(({ ids }) => ids.vm === vm.id);
+  const isAttack = strike.data!.kind === 'ransomwareAttack';
+  const end = own.find(({ kind }) => HAS_FILES.has(kind) || (isAttack && kind === 'vmStarting'));
+  if (!end && (to !== null || !(vm.loss || isAttack))) return null;
+  const begun = own.find(({ kind }) => OWN_WORK[kind]) ?? end;
+  const needsHardware = !begun || events.some(({ kind, id }) => kind === 'hardwareReplaced' && id < begun.id);
+  const steps: { step: Step; at: SimMs }[] = [{ step: isAttack ? 'unnoticed' : 'unordered', at: strike.at }];
+  for (const event of events.filter(({ id }) => id < (end?.id ?? Infinity))) {
+    const { step } = steps.at(-1)!;
+    const [{ kind, at }, isOwn] = [event, event.ids.vm === vm.id];
+    const isWorkedOn = Object.values(OWN_WORK).includes(step);
+    const waits = isWorkedOn ? step : nextWait(step, event, needsHardware);
+    const next = isOwn ? (OWN_WORK[kind] ?? (kind === 'rebuildInterrupted' ? 'hosts' : step)) : waits;
+    if (next === step) continue;
+    if (steps.at(-1)!.at === at) steps.pop();
+    steps.push({ step: next, at });
+  }
+  return {
+    steps: steps.map(({ step, at }) => ({ label: DISASTER_STEPS[step], at })),
+    until: end?.at ?? Infinity,
+  };
+};

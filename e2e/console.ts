@@ -8,6 +8,7 @@ export type ViewTitle =
   | 'Hosts'
   | 'Virtual Machines'
   | 'Storage'
+  | 'Backups'
   | 'Assessment'
   | 'Library'
   | 'Jobs'
@@ -25,6 +26,7 @@ type Reproduction = { at: number; commands: unknown[]; datacenter: { startsAt: s
 /** The views that share an entry of the view bar. */
 const SHARED = {
   'Jobs and Events': ['Jobs', 'Events', 'Outages'],
+  Storage: ['Storage', 'Backups'],
   Plan: ['Risks', 'Cost'],
 };
 

@@ -21,6 +21,7 @@ export const sample = (
     | 'four-nodes-and-a-spare'
     | 'fuel-company'
     | 'vmware-beside-hyper-v'
+    | 'wholesaler'
     | 'one-server-and-a-cluster',
 ): object => JSON.parse(readFileSync(new URL(`../public/datacenters/${name}.json`, import.meta.url), 'utf8'));
 
@@ -107,3 +108,11 @@ export const replicated = (mbits: number): object => {
     ],
   };
 };
+
+export const wholesalerOnFire = (): object =>
+  withOrders(sample('wholesaler'), {
+    at: '4s',
+    do: 'injectFault',
+    fault: 'siteDestroyed',
+    site: 'Server room',
+  });

@@ -7,7 +7,14 @@ import { compareIn } from '../compare.ts';
 import { connectInRun, typeOrders } from '../connect.ts';
 import type { Lab } from '../console.ts';
 import { showDashboard, SITUATIONS } from '../dashboard.ts';
-import { clusterOf2016, powerLoss, replicated, sample, withOrders } from '../datacenters.ts';
+import {
+  clusterOf2016,
+  powerLoss,
+  replicated,
+  sample,
+  wholesalerOnFire,
+  withOrders,
+} from '../datacenters.ts';
 import { openCard, openDrill, takeTicket } from '../drills.ts';
 import { send, VINFO } from '../inventories.ts';
 import { newDatacenter, pasteText, setupCell, toSetup, typeKeys } from '../new-datacenter.ts';
@@ -93,6 +100,12 @@ picture('sites', { file: sample('replica'), at: 4 * MINUTE }, async ({ lab, page
   await page.getByRole('link', { name: 'Sites' }).click();
   await page.getByRole('table', { name: 'Copies between the sites' }).waitFor();
   return view;
+});
+
+picture('disaster', { file: wholesalerOnFire(), at: 5 * MINUTE }, async ({ page }) => {
+  await page.getByRole('region', { name: 'What survived' }).waitFor();
+  await page.getByRole('button', { name: /^Start the recovery/ }).waitFor();
+  return page;
 });
 
 picture('replica', { file: sample('replica') }, async ({ page, view }) => {

@@ -1,6 +1,6 @@
 import { test } from '@playwright/test';
 import { QUESTIONS } from '../../src/learn/questions/questions.ts';
-import { powerLoss, sample, withOrders } from '../datacenters.ts';
+import { powerLoss, sample, wholesalerOnFire, withOrders } from '../datacenters.ts';
 import { chooseInMenu, showView } from '../phone.ts';
 import { analyzed, choosePreset } from '../plan.ts';
 import { tour } from './tour.ts';
@@ -175,4 +175,10 @@ tour('phone: build', async ({ page, lab, look }) => {
   await page.getByRole('button', { name: 'Set up the hosts…' }).tap();
   await page.getByRole('radio', { name: /^Two paths/ }).tap();
   await look('phone-build');
+});
+
+tour('phone: a disaster', async ({ page, lab, look }) => {
+  await lab.runFile(wholesalerOnFire(), 60_000);
+  await page.getByRole('button', { name: /^Start the recovery/ }).waitFor();
+  await look('phone-disaster');
 });

@@ -119,6 +119,9 @@ const COMPONENTS: Partial<Record<ViewName, ViewComponent>> = {
   storage: lazyComponent(
     async () => (await import('../../console/features/storage/storage-view.tsx')).StorageView,
   ),
+  backups: lazyComponent(
+    async () => (await import('../../console/features/backups/backups-view.tsx')).BackupsView,
+  ),
   library: lazyComponent(
     async () => (await import('../../console/features/library/library-view.tsx')).LibraryView,
   ),

@@ -20,6 +20,7 @@ import type { ViewProps } from '../../console/ui/layout/view-props.ts';
 import type { Action } from '../../console/ui/menus/action.ts';
 import { VIEWS } from '../../console/ui/layout/views.ts';
 import type { ObjectDialogOf } from './object-dialog.tsx';
+import { useStoreActions } from '../../console/features/backups/use-store-actions.ts';
 
 export type ObjectMenuCallbacks = Pick<ViewProps, 'goTo'> & {
   onKill: (host: HostId) => void;
@@ -68,6 +69,10 @@ function StorageMenu({ id, show, onDialog, ...callbacks }: MenuProps) {
   return show(actionsOf(id));
 }
 
+function StoreMenu({ id, show, ...callbacks }: MenuProps) {
+  return show(useStoreActions(callbacks)(id));
+}
+
 function ClusterMenu({ id, show, onCommand, goTo }: MenuProps) {
   const sections = useClusterSection(onCommand, goTo)(id);
   return show(sections.flatMap(({ actions }) => actions));
@@ -83,6 +88,7 @@ const MENUS: Record<string, ComponentType<MenuProps> | undefined> = {
   vm: VmMenu,
   lun: StorageMenu,
   array: StorageMenu,
+  store: StoreMenu,
   cluster: ClusterMenu,
   site: SiteMenu,
   siteLink: SiteMenu,

@@ -6,7 +6,7 @@ import type { HostGroupId, HostId, VmId } from '../../simulation/domain/ids.ts';
 import { alertIfWorse, useAlerts, type Alerts } from '../../console/store/selectors/alerts.ts';
 import { arrayHealth } from '../../console/store/selectors/storage/array-health.ts';
 import { useAll, useDatacenter, useStableValue, useStore } from '../../console/store/hooks.tsx';
-import { hostRowsIn, type HostRow } from '../../console/store/selectors/hosts/host-rows.ts';
+import { DAMAGE_LABELS, hostRowsIn, type HostRow } from '../../console/store/selectors/hosts/host-rows.ts';
 import { useClusterHealth, useDerived } from '../../console/store/selectors/rows.ts';
 import { stableRows } from '../../console/store/memo/stable-rows.ts';
 import { Icon } from '../../console/ui/controls/icons.tsx';
@@ -19,6 +19,8 @@ import type { ViewName } from '../../console/ui/layout/views.ts';
 import { clusterStatus } from './cluster-notes.ts';
 import { VIEW_BAR, type Route } from '../../console/routing/routing.ts';
 import { viewRowOf } from '../../console/ui/layout/views.ts';
+import { shownStoresIn } from '../../console/store/selectors/storage/shown-stores.ts';
+import { storeHealth, storeIconOf } from '../../console/store/selectors/storage/store-health.ts';
 
 export const EVERYTHING = 'all';
 const SHAPES: Record<HostRow['status'], Status> = {
@@ -36,16 +38,33 @@ const known = new WeakMap<HostRow, HostItem>();
 const itemOf = (host: HostRow): HostItem => {
   let item = known.get(host);
   if (!item) {
-    const note = [host.status, host.node].filter(Boolean).join(', ');
+    const isStruck = host.damage === 'destroyed';
+    const note = host.damage
+      ? DAMAGE_LABELS[host.damage]
+      : [host.status, host.node].filter(Boolean).join(', ');
     const status = host.node === 'Paused' ? 'paused' : SHAPES[host.status];
     const { id, name: label, cluster, hostGroup } = host;
-    known.set(host, (item = { id, label, icon: 'host', note, status, cluster, hostGroup }));
+    known.set(host, (item = { id, label, icon: 'host', note, status, isStruck, cluster, hostGroup }));
   }
   return item;
 };
 
 /** The hosts as tree items. They leave out the virtual machines, which come and go. */
 const hostItems = stableRows((state) => hostRowsIn(state).map(itemOf));
+
+const storeItems = stableRows((state) =>
+  shownStoresIn(state).map((store): TreeItem => {
+    const { status, says: note } = storeHealth(store, state);
+    return {
+      id: store.id,
+      label: store.name,
+      icon: storeIconOf(store),
+      status,
+      note,
+      isStruck: Boolean(store.damage),
+    };
+  }),
+);
 
 const alerted = (item: TreeItem, alerts: Alerts): TreeItem => {
   const alert = alertIfWorse(item.status, alerts[item.id]);
@@ -69,9 +88,17 @@ export const useTree = (): readonly TreeItem[] => {
     useAll('arrays').map((array) => {
       const { id, name: label, model } = array;
       const { status, says } = arrayHealth(array);
-      return { id, label, icon: 'array' as const, note: `${model}, ${says}`, status };
+      return {
+        id,
+        label,
+        icon: 'array' as const,
+        note: `${model}, ${says}`,
+        status,
+        isStruck: array.damage === 'destroyed',
+      };
     }),
   );
+  const stores = useDerived(storeItems);
   const groups = useAll('hostGroups');
   const alerts = useAlerts();
   return useMemo(() => {
@@ -85,12 +112,16 @@ export const useTree = (): readonly TreeItem[] => {
       icon: 'folder',
       children: [
         ...(groupsOf.get(id) ?? []).map((group) => folder(group.id, group.name)),
-        ...(clustersOf.get(id) ?? []).map((cluster) => ({ ...cluster, children: hostsOf.get(cluster.id) })),
+        ...(clustersOf.get(id) ?? []).map((cluster) => ({
+          ...cluster,
+          children: hostsOf.get(cluster.id),
+          isStruck: hostsOf.get(cluster.id)?.every((it) => it.isStruck),
+        })),
         ...(hostsOf.get(id) ?? []),
       ],
     });
-    return [folder(null, ROOT_GROUP), ...arrays].map((item) => alerted(item, alerts));
-  }, [hosts, clusters, groups, arrays, alerts]);
+    return [folder(null, ROOT_GROUP), ...arrays, ...stores].map((item) => alerted(item, alerts));
+  }, [hosts, clusters, groups, arrays, stores, alerts]);
 };
 
 /**
@@ -98,7 +129,7 @@ export const useTree = (): readonly TreeItem[] => {
  * Storage.
  */
 const viewFor = (id: string, view: ViewName): ViewName => {
-  if (id.startsWith('array:')) return 'storage';
+  if (id.startsWith('array:') || id.startsWith('store:')) return routeOf(id)[0];
   return viewRowOf(view).followsTree ? view : 'hosts';
 };
 

@@ -4,6 +4,7 @@ export const SHORTCUTS: readonly { keys: string; does: string }[] = [
   { keys: 'Alt+6 … Alt+9', does: 'Jobs, Validation, Events, Outages' },
   { keys: 'Alt+S', does: 'Show the services' },
   { keys: 'Alt+0', does: 'Show the library' },
+  { keys: 'Alt+B', does: 'Show the backups' },
   { keys: 'Alt+T', does: 'Show the sites' },
   { keys: 'Alt+W', does: 'Find the failures that this datacenter does not survive' },
   { keys: 'Alt+C', does: 'Show the cost of this design beside others' },

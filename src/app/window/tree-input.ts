@@ -40,7 +40,8 @@ export const drop = (rows: readonly string[], on: string, tools: Tools): void =>
   if (isHost(rows[0]) && (isHostGroup(on) || isRoot(on)))
     return regroup(rows[0], isHostGroup(on) ? on : null, tools);
   if (!rows.every(isVm)) return;
-  if (!on.startsWith('array:')) return tools.onMigrate(rows, isHost(on) ? on : undefined);
+  if (!on.startsWith('array:') && !on.startsWith('store:'))
+    return tools.onMigrate(rows, isHost(on) ? on : undefined);
   tools.notify({
     kind: 'info',
     title: 'Nothing was moved',

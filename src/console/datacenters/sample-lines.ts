@@ -6,13 +6,14 @@ export const MAIN_SAMPLES: Record<string, string> = {
   'hyperconverged.json': 'Three copies, and no array',
   'four-in-two-sites.json': 'A site fails over automatically.',
   'replica.json': 'Copies in a second site',
-  'twelve-nodes.json': 'A large cluster on Fibre Channel',
+  'wholesaler.json': 'Which backup survives an attack?',
   'vmware-beside-hyper-v.json': 'Two hypervisors in one console',
   'bare-hosts.json': 'Build the cluster yourself.',
 };
 
 /** The samples that File, Open keeps in a fold. */
 export const MORE_SAMPLES: Record<string, string> = {
+  'twelve-nodes.json': 'A large cluster on Fibre Channel',
   'three-nodes.json': 'Votes change as nodes fail.',
   'windows-server-2016.json': 'Rehearse the upgrade to 2025.',
   'r2-shared-volumes.json': 'The first live migration',

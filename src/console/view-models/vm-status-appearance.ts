@@ -77,6 +77,11 @@ export const statusAppearance = (row: VmRow, state: DatacenterState): StatusAppe
  * merged, so these get the picture's more precise labels.
  */
 export const listedStatus = (row: VmRow, state: DatacenterState): StatusAppearance => {
+  const lost = state.tables.vms.get(row.id);
+  if (lost?.loss) {
+    const { tone, word, fraction } = tileAppearance(lost, state);
+    return { status: tone, text: tone === 'error' && word !== 'No copy' ? 'Files lost' : word, fraction };
+  }
   const appearance = statusAppearance(row, state);
   const { status, text, fraction } = appearance;
   const isVague =

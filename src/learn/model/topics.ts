@@ -117,7 +117,7 @@ const GROUPS = {
       title: 'Is Hyper-V Replica enough?',
       story: ['the-last-five-minutes'],
       lesson: ['hyper-v-replica'],
-      sample: ['replica'],
+      sample: ['replica', 'wholesaler'],
       drill: ['fail-over-and-back', 'the-replica-is-encrypted'],
     },
     {

@@ -11,6 +11,7 @@ const GLYPHS: Record<PartKind, ReactNode> = {
   vm: iconShapes.vm,
   array: iconShapes.array,
   lun: iconShapes.lun,
+  store: iconShapes.store,
   cluster: iconShapes.cluster,
   side: iconShapes.cluster,
   switch: (

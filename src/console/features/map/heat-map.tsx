@@ -24,9 +24,11 @@ import { Services, type ServiceProps } from './services.tsx';
 import { widestOf } from './structure.ts';
 import type { PaneSize } from './use-pane.ts';
 import { Shape } from '../../components/picture/shape.tsx';
-import { Thing, variables } from './thing.tsx';
+import { classes, Thing, variables } from './thing.tsx';
 import type { ClusterFrame } from '../../view-models/picture/topology.ts';
 import { Zoomed } from './zoomed.tsx';
+import type { StorePlace } from '../../store/selectors/storage/shown-stores.ts';
+import { Store } from './stores.tsx';
 import './heat-map.css';
 
 /** Passes no time, so that hundreds of rows are not rebuilt on every frame. The text therefore has no percentage. */
@@ -40,6 +42,7 @@ const rowOf = (host: Host, state: DatacenterState) => {
     id: host.id,
     name: host.name,
     tone,
+    isRuin: look.isRuin,
     vms,
     label: `${host.name}, ${text}, ${formatQuantity(vms, 'virtual machine')}`,
   };
@@ -77,18 +80,24 @@ function Work({ work, measure }: { work: HeatWork; measure: MeasureText }) {
 }
 
 /** `work` is null in the small Map. */
-type HeatMapProps = { frames: readonly ClusterFrame[]; measure: MeasureText; work: HeatWork | null };
+type HeatMapProps = {
+  frames: readonly ClusterFrame[];
+  measure: MeasureText;
+  work: HeatWork | null;
+  stores?: readonly StorePlace[];
+};
 
-export function HeatMap({ frames, measure, work }: HeatMapProps) {
+export function HeatMap(props: HeatMapProps) {
+  const { work, measure } = props;
   return (
     <>
       {work?.services && <Work work={work} measure={measure} />}
-      <Boxes frames={frames} measure={measure} work={work} />
+      <Boxes {...props} />
     </>
   );
 }
 
-function Boxes({ frames, measure, work }: HeatMapProps) {
+function Boxes({ frames, measure, work, stores = [] }: HeatMapProps) {
   const small = work === null;
   const nameOf = useNameOf();
   const rows = new Map(useDatacenter(heatRows).map((row) => [row.id, row]));
@@ -97,10 +106,13 @@ function Boxes({ frames, measure, work }: HeatMapProps) {
   const width = widestOf(names, { measure }) * (work?.size.zoom ?? 1) + BESIDE_NAME;
   return (
     <div className="map-heat" style={variables({ '--width': `${width}px` })}>
-      {parts.length > 0 && (
+      {parts.length + stores.length > 0 && (
         <div className="map-outside">
           {parts.map((part) => (
             <Chip key={part.id} part={part} />
+          ))}
+          {stores.map(({ id }) => (
+            <Store key={id} id={id} measure={measure} />
           ))}
         </div>
       )}
@@ -127,8 +139,18 @@ function Boxes({ frames, measure, work }: HeatMapProps) {
 }
 
 const HeatBox = memo(
-  ({ row: { id, name, tone, vms, label }, small }: { row: ReturnType<typeof rowOf>; small: boolean }) => (
-    <Thing id={id} label={label} className={`${small ? 'map-square' : 'map-heat-box'} map-${tone}`}>
+  ({
+    row: { id, name, tone, isRuin, vms, label },
+    small,
+  }: {
+    row: ReturnType<typeof rowOf>;
+    small: boolean;
+  }) => (
+    <Thing
+      id={id}
+      label={label}
+      className={classes(small ? 'map-square' : 'map-heat-box', `map-${tone}`, isRuin && 'map-ruin')}
+    >
       <Shape tone={tone} />
       {!small && (
         <>

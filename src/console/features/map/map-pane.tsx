@@ -21,6 +21,7 @@ import type { DraggedVm } from './use-drag.ts';
 import { layerActions, partsOfLayers, useLayers } from './use-layers.ts';
 import { sizeIn, usePane } from './use-pane.ts';
 import { usePlaces } from './use-places.ts';
+import { useShownStores } from '../../store/selectors/storage/shown-stores.ts';
 import './map.css';
 
 /** The clicked tile, among `count` tiles. */
@@ -74,11 +75,12 @@ export function MapPane(props: MapPaneProps) {
   const networks = useContextMenu('Networks');
   const stored = useLayers();
   const [layers] = stored;
+  const stores = useShownStores(layers.backups, selected);
 
   const services = layers.work === false ? null : servicesToDraw(given);
   const size = pane && sizeIn(pane, !heat);
   const scene: MapScene | null = useStableValue(
-    pane && { frames: framed, selected, measure: pane.measure, ...partsOfLayers(layers, framed) },
+    pane && { frames: framed, selected, stores, measure: pane.measure, ...partsOfLayers(layers, framed) },
   );
   const structure = useStableValue(
     scene && framed.length > 0
@@ -120,14 +122,17 @@ export function MapPane(props: MapPaneProps) {
       <MapHead
         topology={topology}
         isWatched={isWatched}
-        layers={layerActions(stored, { work: true, disks: hasDisks }, heat)}
+        layers={layerActions(stored, { work: true, disks: hasDisks, backups: stores.length > 0 }, heat)}
         onShowAll={() => props.onSelect(null)}
       />
       <div className="map-pane" ref={ref}>
         {scene && size && row && (
           <MapStage
             {...handlers}
-            ids={heat ? frames.flatMap(({ hosts }) => hosts) : idsIn(framed)}
+            ids={[
+              ...(heat ? frames.flatMap(({ hosts }) => hosts) : idsIn(framed)),
+              ...stores.map(({ id }) => id),
+            ]}
             selected={chosen ?? selected}
             offer={offer}
             Tag={props.Tag}
@@ -135,7 +140,12 @@ export function MapPane(props: MapPaneProps) {
             {layout ? (
               <LivePicture {...{ scene, layout, services, chosen }} zoom={size.zoom} />
             ) : (
-              <HeatMap frames={frames} measure={scene.measure} work={{ services, chosen, row, size }} />
+              <HeatMap
+                frames={frames}
+                stores={stores}
+                measure={scene.measure}
+                work={{ services, chosen, row, size }}
+              />
             )}
           </MapStage>
         )}

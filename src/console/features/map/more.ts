@@ -8,4 +8,5 @@ export { memoryLabels } from './drawing/memory.ts';
 export { Movement } from './movement.tsx';
 export { InServer } from './pool.tsx';
 export { Between } from './sites.tsx';
+export { Stores } from './stores.tsx';
 export { SpareLanes } from './spare-lanes.tsx';

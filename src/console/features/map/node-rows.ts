@@ -17,7 +17,12 @@ import { transferOf, type MemoryTransfer } from '../../view-models/picture/trans
 import type { FramePlacement } from './places.ts';
 import type { Slot } from './slots.ts';
 import { NEWS_MS, tileAppearance, type TileAppearance } from '../../view-models/picture/tile-appearance.ts';
-import { copiesByHost, replicaNotes, type ReplicaNote } from '../../view-models/picture/replicas.ts';
+import {
+  copiesByHost,
+  isReplicaLost,
+  replicaNotes,
+  type ReplicaNote,
+} from '../../view-models/picture/replicas.ts';
 import { mixedVersionOf } from '../../store/selectors/hosts/mixed-version.ts';
 import { OS_YEARS } from '../../../simulation/domain/versions/cluster-os.ts';
 
@@ -37,7 +42,7 @@ export type TileRow = {
  * the fraction of its memory that has arrived.
  */
 export type OutlineRow = {
-  kind: 'left' | 'coming' | 'replica' | 'former';
+  kind: 'left' | 'coming' | 'replica' | 'former' | 'lost';
   id: VmId;
   name: string;
   app: Vm['app'];
@@ -93,6 +98,9 @@ const outlineOf = (kind: OutlineRow['kind'], vm: Vm, tables: Tables, level = 0):
   const { id, name, app } = vm;
   return { kind, id, name, app, level, host: tables.hosts.get(whereIs(vm, tables))?.name ?? '' };
 };
+
+const copyKindOf = (vm: Vm, tables: Tables): OutlineRow['kind'] =>
+  isReplicaLost(vm, tables) ? 'lost' : vm.replica!.mode === 'Primary' ? 'replica' : 'former';
 
 const tileOf = (
   { id, state: kind, move }: Slot<VmId>,
@@ -153,16 +161,16 @@ export const nodeRowsOf = (state: DatacenterState, places: FramePlacement): Node
     const tiles = places.vms[i].flatMap((slot) => tileOf(slot, host, state));
     const copies = copiesOn.get(id) ?? [];
     const removedAt = places.removedAt[i];
-    const [row, replicas] = [hostRowOf(host, state), replicaNotes(copies)];
+    const [row, replicas] = [
+      hostRowOf(host, state),
+      replicaNotes(copies.filter((vm) => !vm.loss && !isReplicaLost(vm, tables))),
+    ];
     return [
       {
         ...row,
         replicas,
         label: [row.label, ...replicas.map(({ text }) => text)].join(', '),
-        tiles: [
-          ...tiles,
-          ...copies.map((vm) => outlineOf(vm.replica!.mode === 'Primary' ? 'replica' : 'former', vm, tables)),
-        ],
+        tiles: [...tiles, ...copies.map((vm) => outlineOf(copyKindOf(vm, tables), vm, tables))],
         removedAt:
           host.power.kind !== 'booting' && removedAt !== null && removedAt >= outSince(host, tables)
             ? removedAt

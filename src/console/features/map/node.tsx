@@ -7,13 +7,13 @@ import { Bar } from '../../ui/controls/bar.tsx';
 import { Icon } from '../../ui/controls/icons.tsx';
 import { cssPositionOf, type Box, type MeasureText } from '../../view-models/layout/geometry.ts';
 import { TARGET } from '../../view-models/layout/structure.ts';
-import { NO_POWER } from '../../view-models/picture/host-rows.ts';
+import { ENCRYPTED, NO_POWER } from '../../view-models/picture/host-rows.ts';
 import { partAttributes } from '../../view-models/picture/part-state.ts';
 import { shortName } from '../../view-models/picture/short-names.ts';
-import type { DrawnHost } from './drawing/hosts.ts';
+import { STUMP, type DrawnHost } from './drawing/hosts.ts';
 import { MoveHere, useMore } from './lazy-parts.tsx';
 import type { ServerPool } from './pool.tsx';
-import { classes, PointingContext, Thing } from './thing.tsx';
+import { classes, PointingContext, Thing, variables } from './thing.tsx';
 import { Outline, Tile } from './tile.tsx';
 
 type NodeProps = {
@@ -58,6 +58,21 @@ function Head({ host: { row, box }, names, measure }: NodeProps) {
   );
 }
 
+function Stump({ host: { row, box }, names, measure }: NodeProps) {
+  const { id, name, label, look } = row;
+  return (
+    <Thing id={id} label={label} className="map-node-head" style={{ height: STUMP.min - 6 }}>
+      <span className="map-node-name" translate="no" data-may-cut>
+        {measure(name, true) <= box.body.w ? name : shortName(name, names)}
+      </span>
+      {measure(look.word!) <= box.w - 8 && <span>{look.word}</span>}
+    </Thing>
+  );
+}
+
+const stumpOf = ({ box, free }: DrawnHost) =>
+  variables({ '--stump': `${Math.max(STUMP.min, Math.min(STUMP.min + free.h - 4, STUMP.share * box.h))}px` });
+
 function Gauge({ host: { row } }: Pick<NodeProps, 'host'>) {
   const { heartbeats, countdown } = row;
   if (countdown) return <Bar fraction={countdown.fraction} tone="error" />;
@@ -82,6 +97,9 @@ function FreeRoom({ host }: Pick<NodeProps, 'host'>) {
       {row.look.word === NO_POWER && room >= SIGN_HEIGHT && (
         <Icon name="power" size={36} className="map-sign" />
       )}
+      {row.look.word === ENCRYPTED && room >= SIGN_HEIGHT && (
+        <Icon name="lock" size={36} className="map-sign" />
+      )}
       {notes.map(({ tone, text }) => (
         <p key={text} className={`map-${tone}`}>
           {tone === 'warning' && row.links.warnings.includes(text) && <Shape tone={tone} />} {text}
@@ -105,12 +123,12 @@ export const Node = memo((props: NodeProps) => {
     <div
       role="group"
       aria-label={name}
-      className={classes('map-node', `map-${look.tone}`, drop)}
-      style={cssPositionOf(box)}
+      className={classes('map-node', `map-${look.tone}`, look.isRuin && 'map-ruin', drop)}
+      style={{ ...cssPositionOf(box), ...(look.isRuin && stumpOf(host)) }}
       data-host={id}
       {...partAttributes({ id, kind: 'host', state: isAtRisk ? 'atRisk' : look.state })}
     >
-      <Head {...props} />
+      {look.isRuin ? <Stump {...props} /> : <Head {...props} />}
       <div className="map-node-body" data-id={id}>
         {seats.map((seat) => {
           const { occupant, isSquare, texts } = seat;
@@ -135,7 +153,7 @@ export const Node = memo((props: NodeProps) => {
         })}
         <FreeRoom host={host} />
       </div>
-      {pool && more && <more.InServer host={box} pool={pool} measure={measure} />}
+      {pool && more && !look.isRuin && <more.InServer host={box} pool={pool} measure={measure} />}
     </div>
   );
 }, same);

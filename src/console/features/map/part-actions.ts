@@ -6,6 +6,7 @@ import type { Tables } from '../../store/datacenter-store.ts';
 import type { Action } from '../../ui/menus/action.ts';
 import type { CardTools } from '../../view-models/picture/card-actions.ts';
 import { partChoicesOf, type PartChoices } from '../../view-models/picture/part-faults.ts';
+import { isDisaster } from '../../../simulation/domain/faults/disaster-faults.ts';
 
 /** Injection and repair are separate entries. A single one could change its meaning just before the click. */
 const faultActions = ({ breakages }: PartChoices, tools: CardTools): Action[] => {
@@ -33,7 +34,7 @@ const faultActions = ({ breakages }: PartChoices, tools: CardTools): Action[] =>
         asks: faultOfferText(fault),
         run,
       },
-      repair,
+      ...(isDisaster(fault) ? [] : [repair]),
     ];
   });
 };

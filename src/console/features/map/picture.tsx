@@ -19,6 +19,7 @@ import './picture.css';
 import './node.css';
 import './tile.css';
 import './parts.css';
+import './ruins.css';
 
 export const useNodeRows = ({ frames }: MapScene): readonly NodeRow[] => {
   const places = useStableValue(frames.map((frame) => frame.places));
@@ -79,7 +80,8 @@ export function Picture({
   }, [busy]);
 
   const witness = layout.witness && frameOf(layout.witness.of, scene).parts.witness;
-  const needsMore = layout.gaps.length > 0 || hostBoxesIn(layout).some(({ pool }) => pool);
+  const needsMore =
+    layout.gaps.length > 0 || Boolean(scene.stores?.length) || hostBoxesIn(layout).some(({ pool }) => pool);
   return (
     <div ref={ref} style={variables({ '--street': `${layout.measures.street}px` })}>
       <Zoomed size={layout} zoom={zoom} className={rows.some(hasIncident) && 'map-incident'}>
@@ -90,6 +92,7 @@ export function Picture({
         ))}
         {more &&
           layout.gaps.map((_, gap) => <more.Between key={gap} gap={gap} layout={layout} scene={scene} />)}
+        {more && <more.Stores layout={layout} measure={scene.measure} />}
         {layout.witness && witness && <WitnessMark label={layout.witness} part={witness} isUpright />}
         {more && !isMarked && <more.Movement drawn={drawn} scene={scene} work={work} />}
       </Zoomed>

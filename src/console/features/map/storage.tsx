@@ -48,7 +48,12 @@ export const Storage = memo(({ drawn, caption }: { drawn: DrawnArray; caption: s
     <div
       role="group"
       aria-label={array.pool ? 'Storage pool' : 'Storage'}
-      className={classes('map-storage', `map-${TONES[array.state]}`, array.pool !== undefined && 'map-belt')}
+      className={classes(
+        'map-storage',
+        `map-${TONES[array.state]}`,
+        array.pool !== undefined && 'map-belt',
+        array.isRuin && 'map-ruin',
+      )}
       style={cssPositionOf(box)}
     >
       <HeadingChip label={name} box={others.length > 0 ? name : box.label} origin={box} className="map-title">

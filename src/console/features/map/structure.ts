@@ -1,4 +1,4 @@
-/** Reduces a scene to the input of the layout, leaving out everything that a fault can change. */
+/** Reduces a scene to the input of the layout, leaving out the state of its parts. */
 import type { HostId } from '../../../simulation/domain/ids.ts';
 import { sum, sumOf } from '../../../lib/format/numbers.ts';
 import type { HostGroup, Structure, Zone } from '../../view-models/layout/structure.ts';
@@ -62,9 +62,12 @@ const zonesOf = (scene: MapScene, options: StructureOptions): Zone[] => {
   return zones.map((all) => {
     const [{ site }] = all;
     return {
-      site: site ? { id: site.id, name: site.name } : null,
+      site: site ? { id: site.id, name: site.name, ...(site.isRuin && { isDestroyed: true }) } : null,
       groups: all.map(({ group }) => group),
       arrays: arrays.flatMap(({ id }) => (zoneOf(id) === all ? id : [])),
+      stores: (scene.stores ?? []).flatMap((it) =>
+        !it.outside && it.site === (site?.id ?? null) ? it.id : [],
+      ),
     };
   });
 };
@@ -88,8 +91,11 @@ export const structureOf = (scene: MapScene, options: StructureOptions): Structu
   const machines = frames.map((frame) => machinesOf(frame, options));
   // A crowded host outside of any cluster shows squares by itself, and does not cost the clusters their names.
   const deciding = frames.some(canFailOver) ? machines.filter((_, i) => canFailOver(frames[i])) : machines;
+  const zones = zonesOf(scene, options);
+  const placed = new Set(zones.flatMap(({ stores }) => stores));
   return {
-    zones: zonesOf(scene, options),
+    zones,
+    outside: (scene.stores ?? []).flatMap(({ id }) => (placed.has(id) ? [] : id)),
     services: options.services,
     switches: inAllFrames(frames, ({ switches }) => switches.filter(({ carriesWork }) => carriesWork)).map(
       ({ id, name }) => ({ id, name }),

@@ -95,6 +95,7 @@ export const Tile = memo((props: TileProps) => {
         isSquare && box.h >= MIN_FOR_GLYPH && 'map-with-app',
         level !== null && 'map-filled',
         look.isEncrypted && 'map-encrypted',
+        look.isAway && 'map-away',
         isConnected && 'map-connected',
         isChosen && 'map-on-path',
       )}
@@ -113,6 +114,7 @@ const OUTLINES: Record<OutlineRow['kind'], { word: string; title: (row: OutlineR
   left: { word: '', title: ({ name, host }) => `${name} moved to ${host}` },
   coming: { word: 'Arriving', title: ({ name, host }) => `${name} is arriving from ${host}` },
   replica: { word: 'Replica', title: ({ name }) => `Replica of ${name}` },
+  lost: { word: 'Copy lost', title: ({ name }) => `The other copy of ${name} is lost` },
   former: { word: 'Former', title: ({ name }) => `Former primary of ${name}` },
 };
 

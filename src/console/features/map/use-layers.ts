@@ -9,9 +9,13 @@ const LAYERS = [
   { id: 'networks', label: 'Networks' },
   { id: 'otherNetworks', label: 'Storage networks' },
   { id: 'servers', label: 'Domain controllers' },
+  { id: 'backups', label: 'Backups' },
 ] as const;
 
-/** A layer is undefined until the user chooses. Then the flow of work is on, the disks are if they fit, and the rest is off. */
+/**
+ * A layer is undefined until the user chooses. Then the flow of work is on, the disks are if they fit, the backups are
+ * unless they are only assumed, and the rest is off.
+ */
 export type Layers = Partial<Record<(typeof LAYERS)[number]['id'], boolean>>;
 
 const isChoice = (value: unknown): value is Layers =>

@@ -12,6 +12,7 @@ import type { ServerPool } from './pool.tsx';
 import { QuietLine } from './quiet-line.tsx';
 import { frameOf, inAllFrames, type MapFrame, type MapScene } from './scene.ts';
 import { Storage } from './storage.tsx';
+import { classes } from './thing.tsx';
 
 type ZoneProps = { zone: ZoneLayout; drawn: Drawn; scene: MapScene };
 
@@ -117,7 +118,7 @@ export function Zone(props: ZoneProps) {
     <div
       role="group"
       aria-label={site.name}
-      className={`map-site map-${TONES[site.state]}`}
+      className={classes(`map-site map-${TONES[site.state]}`, site.isRuin && 'map-ruin')}
       style={cssPositionOf(box)}
     >
       {/* The layout's coordinates begin at the corner of the picture. */}

@@ -38,10 +38,11 @@ function Cost({ cost }: { cost: number | null }) {
   const labelClass = useIsColumn() ? 'ui-visually-hidden' : undefined;
   if (!impact) return null;
   const isMinimum = Boolean(cost) && impact.incident?.isComplete === false;
+  const bound = impact.incident?.to === null ? ' so far' : isMinimum ? ', at least' : '';
   return (
     <a className="film-cost" href="#/cost">
       <b>{cost === null ? 'No price' : amountText(cost, impact.currency)}</b>{' '}
-      <span className={labelClass}>{isMinimum ? 'Downtime cost, at least' : 'Downtime cost'}</span>
+      <span className={labelClass}>Downtime cost{bound}</span>
     </a>
   );
 }

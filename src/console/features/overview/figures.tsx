@@ -20,8 +20,11 @@ import { CostValue, lossTone } from './cost-value.tsx';
 import { MachineDowntime } from './machine-downtime.tsx';
 import { weakestEsxOf } from '../../view-models/headline/spare-nodes.ts';
 import { ToleranceValue } from './tolerance-value.tsx';
+import { Figure } from './figure.tsx';
+import { hasLostFiles } from '../../store/selectors/storage/shown-stores.ts';
 
 const Ending = lazyComponent(async () => (await import('./ending.tsx')).Ending);
+const WorkLost = lazyComponent(async () => (await import('./work-lost.tsx')).WorkLost);
 const WaysOut = lazyComponent(async () => (await import('./ways-out.tsx')).WaysOut);
 
 /** The characters that fit on the one line below a figure, in a window of 1280 px. */
@@ -42,6 +45,7 @@ const weakestEsx = stableValue((state) => weakestEsxOf(state, weakestOf(clusterH
 
 export function Figures({ goTo }: Pick<ViewProps, 'goTo'>) {
   const [impact, film] = [useBusinessImpact(), useFilm()];
+  const isDisaster = useDatacenter(hasLostFiles);
   const machine = impact?.incident?.ending?.machine;
   return (
     <div className="overview-top">
@@ -50,7 +54,13 @@ export function Figures({ goTo }: Pick<ViewProps, 'goTo'>) {
         {impact?.share !== null && <Cost impact={impact} goTo={goTo} />}
         <Available>{machine && <MachineDowntime machine={machine} goTo={goTo} />}</Available>
         {impact?.share === null && <Cost impact={impact} goTo={goTo} />}
-        <Tolerance />
+        {isDisaster ? (
+          <Part name="The lost work" look="line" loading={null}>
+            <WorkLost />
+          </Part>
+        ) : (
+          <Tolerance />
+        )}
       </dl>
       {(film ?? impact?.incident) && (
         <Part name="Where the time went" look="line" loading={null}>
@@ -58,28 +68,6 @@ export function Figures({ goTo }: Pick<ViewProps, 'goTo'>) {
           {impact?.incident?.to === null && <WaysOut />}
         </Part>
       )}
-    </div>
-  );
-}
-
-type FigureProps = {
-  name: string;
-  value: string;
-  unit?: string;
-  tone?: 'error' | 'warning' | 'zero' | false;
-  /** A tooltip with the text that does not fit in the caption. */
-  tip?: string;
-  children?: ReactNode;
-};
-
-function Figure({ name, value, unit, tone, tip, children }: FigureProps) {
-  return (
-    <div>
-      <dt>{name}</dt>
-      <dd>
-        <b className={tone ? `overview-${tone}` : undefined}>{value}</b> {unit}{' '}
-        <small title={tip}>{children}</small>
-      </dd>
     </div>
   );
 }

@@ -17,9 +17,11 @@ import type { OverviewCallbacks } from './overview-view.tsx';
 import { useProblems } from './problems.ts';
 import { Section } from './section.tsx';
 import { UpgradeStep, useWaitingUpgrade } from './upgrade-step.tsx';
+import { hasLostFiles } from '../../store/selectors/storage/shown-stores.ts';
 
 const NextSteps = lazyComponent(async () => (await import('./next-steps.tsx')).NextSteps);
 const BuildList = lazyComponent(async () => (await import('./build/build-list.tsx')).BuildList);
+const DisasterNews = lazyComponent(async () => (await import('./disaster-news.tsx')).DisasterNews);
 const WhatToDo = lazyComponent(async () => (await import('./what-to-do.tsx')).WhatToDo);
 
 const LINKS = [
@@ -28,10 +30,16 @@ const LINKS = [
   { id: 'charts', label: 'Charts', icon: 'chart' },
 ] as const;
 
+const isLastFaultDisaster = ({ events, tables }: DatacenterState): boolean => {
+  const because = [...tables.disasters.values()].at(-1)?.because;
+  return because !== undefined && !events.some(({ kind, id }) => kind === 'faultInjected' && id > because);
+};
+
 /** Selects the conditions that decide which sections the pane shows. */
 const situation = stableValue((state: DatacenterState) => ({
   isFirstFault: state.events.filter(({ kind }) => kind === 'faultInjected').length === 1,
   isAway: isAwayIn(state),
+  isDisaster: !state.isRedacted && (hasLostFiles(state) || isLastFaultDisaster(state)),
   // In a drill, the build steps would give away the solution.
   isBuilding:
     !state.isRedacted &&
@@ -49,7 +57,7 @@ export const useNews = () => {
   const isOver = useDatacenter(
     ({ at, exercise }) => exercise === null && at >= (film?.ending?.at ?? Infinity),
   );
-  const isResult = isOver && (film!.ending!.ways !== null || now.isFirstFault);
+  const isResult = isOver && !now.isDisaster && (film!.ending!.ways !== null || now.isFirstFault);
   // A healthy datacenter without a history has nothing to do, and does not load the code for it.
   return { ...now, isResult, isWrong, mayHaveStep: isWrong || now.hasHistory || now.isAway };
 };
@@ -60,7 +68,7 @@ export type NewsProps = Pick<ViewProps, 'goTo' | 'onTab'> &
 
 export function News(props: NewsProps) {
   const { goTo, onTab, onFaults, onResume } = props;
-  const { mayHaveStep, isResult, hasHistory, isBuilding } = useNews();
+  const { mayHaveStep, isResult, hasHistory, isBuilding, isDisaster } = useNews();
   const isUpgrading = useWaitingUpgrade() !== undefined;
   if (!mayHaveStep && !isBuilding && !isUpgrading) return null;
   return (
@@ -73,6 +81,11 @@ export function News(props: NewsProps) {
       {mayHaveStep && (
         <Part name="What to do" look="line" loading={null}>
           <WhatToDo {...{ goTo, onFaults, onResume }} isQuiet={isBuilding} />
+        </Part>
+      )}
+      {isDisaster && (
+        <Part name="What survived" look="line" loading={null}>
+          <DisasterNews />
         </Part>
       )}
       {isUpgrading && (

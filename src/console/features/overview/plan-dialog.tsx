@@ -19,6 +19,7 @@ import { Button } from '../../ui/controls/button.tsx';
 import { StatusShape } from '../../ui/controls/status-badge.tsx';
 import { Dialog } from '../../ui/layout/dialog.tsx';
 import { focusSentence } from './overview-band.tsx';
+import { isRecovery } from '../../view-models/problems/ways.ts';
 
 export function PlanDialog({ onClose }: { onClose: () => void }) {
   const planned = useDatacenter((state) => state.planned);
@@ -58,7 +59,9 @@ export function PlanDialog({ onClose }: { onClose: () => void }) {
             title={readOnly}
             onClick={confirm}
           >
-            {isRunning ? 'Stop the plan' : `Return to normal${mayRiskData ? ' and risk data' : ''}`}
+            {isRunning
+              ? 'Stop the plan'
+              : `${way && isRecovery(way) ? 'Start the recovery' : 'Return to normal'}${mayRiskData ? ' and risk data' : ''}`}
           </Button>
         </>
       }

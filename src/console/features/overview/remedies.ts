@@ -5,8 +5,10 @@ import { formatCount } from '../../../lib/format/format.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 import { routeOf } from '../../ui/layout/route-of.ts';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
+import { RECOVERY_LABELS } from '../../view-models/disaster/recovery-entries.ts';
 
 const LABELS: Record<Exclude<ProblemRemedy['name'], 'healFault'>, string> = {
+  ...RECOVERY_LABELS,
   startVm: 'Start',
   resumeVm: 'Resume',
   resetVm: 'Reset',

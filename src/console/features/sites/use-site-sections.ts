@@ -15,6 +15,8 @@ import { useReadOnly } from '../../store/selectors/rows.ts';
 import type { ActionListProps } from '../../ui/menus/action-list.tsx';
 import type { Action } from '../../ui/menus/action.ts';
 import type { SiteRow } from './site-rows.ts';
+import { useTables } from '../../store/use-tables.ts';
+import { recoveryActionsOf } from '../../view-models/disaster/recovery-entries.ts';
 
 export const useSiteSections = (
   sites: readonly SiteRow[],
@@ -23,6 +25,7 @@ export const useSiteSections = (
   const runAction = useRunAction();
   const disabled = useReadOnly();
   const isRedacted = useDatacenter((state) => state.isRedacted);
+  const tables = useTables();
   const faults = useAll('faults');
   const links = useAll('siteLinks');
   const clusters = useAll('clusters');
@@ -72,10 +75,14 @@ export const useSiteSections = (
   const ofSite = (site: SiteRow): Action[] => {
     const { id, name, sources, failsOverToReplicas } = site;
     const loss = toggle(id, { kind: 'siteLoss', site: id }, [`Take down ${name}`, `Restore ${name}`]);
+    const fire = toggle(`fire-${id}`, { kind: 'siteDestroyed', site: id }, [`Destroy ${name} (fire)`, '']);
     return [
       ...(sources.length > 0 ? ofArrays(site) : []),
       ...(failsOverToReplicas ? [form('failOverSite', id, TO_REPLICAS, 'migrate')] : []),
-      ...outsideDrills({ isRedacted }, loss),
+      ...outsideDrills(
+        { isRedacted },
+        ...(site.damage ? recoveryActionsOf(tables, runAction, disabled) : [loss, fire]),
+      ),
     ];
   };
   const ofLink = ({ id, name }: SiteLink): Action[] =>

@@ -27,6 +27,8 @@ import { OutageBar } from './outage-bar.tsx';
 import { WhatUsersNoticed } from './what-users-noticed.tsx';
 import { whyStory } from './why-story.ts';
 import { whySummary } from './why-summary.ts';
+import { isDisasterEvent } from '../../../simulation/domain/film/disaster-steps.ts';
+import { DisasterLessons } from './disaster-lessons.tsx';
 import './why.css';
 
 type WhyPaneProps = {
@@ -122,7 +124,8 @@ function Causes({ vm: id, from, goTo, start, proofs }: WhyPaneProps) {
       {truncated && (
         <p className="ui-muted">Older events are no longer stored, so the first causes may be missing.</p>
       )}
-      {vm && proofs && (changes.length > 0 || !outage.planned) && (
+      {causes.some(isDisasterEvent) && <DisasterLessons because={causes[0].id} />}
+      {vm && proofs && !causes.some(isDisasterEvent) && (changes.length > 0 || !outage.planned) && (
         <section aria-label="What would have helped">
           <h3 className="why-title">
             What would have helped{' '}

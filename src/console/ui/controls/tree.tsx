@@ -25,6 +25,8 @@ export type TreeItem = {
    */
   status?: Status;
   note?: string;
+  /** The object no longer exists, and its label is struck through. */
+  isStruck?: boolean;
   children?: readonly TreeItem[];
 };
 
@@ -254,7 +256,7 @@ const TreeLine = memo(function TreeLine(props: LineProps) {
       ) : (
         <Icon name={item.icon} className="ui-quiet" />
       )}
-      <span className="ui-tree-label" translate="no">
+      <span className="ui-tree-label" translate="no" data-struck={item.isStruck || undefined}>
         {item.label}
       </span>
     </div>

@@ -8,6 +8,7 @@ const VIEW_OF: Record<string, ViewName | undefined> = {
   siteLink: 'sites',
   lun: 'storage',
   array: 'storage',
+  store: 'backups',
   libraryItem: 'library',
   job: 'jobs',
 };

@@ -35,7 +35,22 @@ const ROWS = [
     manual: 'dashboard.html#virtual-machines',
     followsTree: true,
   },
-  { name: 'storage', title: 'Storage', key: '4', icon: 'array', manual: 'dashboard.html#storage' },
+  {
+    name: 'storage',
+    title: 'Storage',
+    key: '4',
+    icon: 'array',
+    manual: 'dashboard.html#storage',
+    entry: 'Storage',
+  },
+  {
+    name: 'backups',
+    title: 'Backups',
+    key: 'B',
+    icon: 'store',
+    manual: 'disasters.html#backup-stores',
+    entry: 'Storage',
+  },
   { name: 'services', title: 'Services', key: 'S', icon: 'user', manual: 'services.html' },
   {
     name: 'library',

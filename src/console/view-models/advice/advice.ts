@@ -32,6 +32,8 @@ import { resiliencyAdvice } from './resiliency-advice.ts';
 import { unsureAdvice } from './unsure-advice.ts';
 import { esxAdvice } from './vmware.ts';
 import { failoverAdvice } from './site-advice.ts';
+import type { DisasterFaults } from '../../../simulation/domain/faults/disaster-faults.ts';
+import { isDisasterEvent } from '../../../simulation/domain/film/disaster-steps.ts';
 
 export type OutageStory = {
   outage: ExplainedOutage;
@@ -218,6 +220,9 @@ export const adviceFor = (story: OutageStory, { vm, tables, events }: About): st
   if (!vm) return [];
   const { outage, causes, recovery } = story;
   const design = vmDesignOf(story, vm, tables);
+  // Quorum, heartbeats and start times made no difference to a machine that lost its files.
+  const disaster = causes.find(isDisasterEvent)?.data!.kind as keyof DisasterFaults | undefined;
+  if (disaster) return [PREVENTION[disaster] as string];
   const earlier = withClusterOf(story, design);
   const all = [...causes, ...recovery];
   const find: Find = (kind) => all.find((event) => event.kind === kind);

@@ -27,6 +27,7 @@ import {
   sharesLun,
   type VmDesign,
 } from './design.ts';
+import { isDisasterEvent } from '../../../simulation/domain/film/disaster-steps.ts';
 
 const NODE_LOST: ChangeKind[] = ['highlyAvailable', 'oneMoreNode', 'serverCore'];
 const MORE_VOTES: ChangeKind[] = ['witness', 'nodeVotes', 'oneMoreNode'];
@@ -145,6 +146,8 @@ const changesOf = (kinds: Iterable<ChangeKind>, design: VmDesign, arrayId?: Arra
 
 /** Returns the changes that address the cause of a virtual machine's outage. */
 export const changesToTry = (story: OutageStory, vm: Vm, tables: Tables): Change[] => {
+  // No setting of a cluster brings back lost files.
+  if (story.causes.some(isDisasterEvent)) return [];
   const cause = causeOf(story.causes, nameOfIn(tables));
   const events = [...story.causes, ...story.outage.circumstances, ...story.recovery].map(({ kind }) => kind);
   const [isStopped, isOutvoted] = [events.includes('clusterDown'), events.includes('quorumLost')];

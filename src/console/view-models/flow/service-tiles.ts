@@ -8,6 +8,7 @@ import { blockedIn, isFrozenIn } from '../../store/selectors/blocked.ts';
 import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';
 import { lookUpId } from '../picture/topology.ts';
 import { flowCauseOf } from './causes.ts';
+import type { LossBlocker } from '../../../simulation/domain/backup/disaster.ts';
 
 export type ServiceTile = {
   /** The name of the service; empty for the tile that groups the remaining services. */
@@ -76,6 +77,20 @@ const lackOf = (vm: Vm, instant: Instant): string | undefined => {
   return blocker && LACKS[blocker.kind === 'obstacle' ? blocker.obstacle.kind : blocker.kind];
 };
 
+const LOSS_WAITS: Partial<Record<LossBlocker['step'], string>> = {
+  containment: 'containment',
+  directory: 'the directory',
+  hardware: 'new hardware',
+  room: 'a host',
+};
+
+const lossTexts = ({ way, step }: LossBlocker, machine: string): string[] => {
+  if (way === 'none') return [`No copy of ${machine}`, 'No copy'];
+  if (step === 'copying') return [`Restoring ${machine}`, 'Restoring'];
+  if (step === 'installing') return [`Installing ${machine}`, 'Installing'];
+  return [...[LOSS_WAITS[step] ?? [], machine].flat().map((thing) => `Waits for ${thing}`), 'Waiting'];
+};
+
 const awaitedTexts = (
   { vm: id, service, reconnectsAt }: AwaitedMember,
   instant: Instant,
@@ -84,7 +99,9 @@ const awaitedTexts = (
   if (reconnectsAt !== null)
     return [`Reconnects in ${timeLeftText(reconnectsAt - instant.at)}`, 'Reconnecting'];
   const vm = id === null ? undefined : instant.tables.vms.get(id);
-  if (vm && blockedIn(instant, vm.id)?.blocker.kind === 'encrypted') return ['Encrypted'];
+  const blocker = vm && blockedIn(instant, vm.id)?.blocker;
+  if (blocker?.kind === 'encrypted') return ['Encrypted'];
+  if (blocker?.kind === 'filesLost') return lossTexts(blocker, layout.isPlain ? 'its machine' : vm!.name);
   const things = [
     vm && lackOf(vm, instant),
     service,

@@ -33,16 +33,18 @@ import { failingOver, splitBrain, twoClusters } from './site-rows.ts';
 import type { Account, Headline, HeadlineContext, HeadlineRule } from './situation.ts';
 import { timeOf } from './time.ts';
 import { movingHeadline, updating } from './work-rows.ts';
+import { inDisaster } from './disaster-rows.ts';
 
 export type { Headline } from './situation.ts';
 
 /** These states are graver than any loss that is over, and keep the second sentence. */
-const GRAVE = [splitBrain, twoClusters];
+const GRAVE = [splitBrain, twoClusters, inDisaster];
 
 /** The headline rules by importance. Work in progress ranks with outages, because its outcome is still open. */
 const TABLE: Partial<Record<Ranked['importance'], readonly HeadlineRule[]>> = {
   stillDown: [
     splitBrain,
+    inDisaster,
     failingOver,
     twoClusters,
     machinesDown,
@@ -156,7 +158,7 @@ const toneOf = (tone: Headline['tone'], time: ReturnType<typeof timeOf>, situati
 };
 
 const written = (account: Account, situation: HeadlineContext): Headline => {
-  const time = timeOf(situation, account);
+  const time = account.ownTime ? null : timeOf(situation, account);
   const { state, why, below, claim } = fromSeat(account, situation.state);
   const sentence = fitting(state, MAX_SENTENCE_LENGTH);
   const others = (below ?? why!).filter((form) => fitting([form], Infinity) !== sentence);
@@ -166,6 +168,7 @@ const written = (account: Account, situation: HeadlineContext): Headline => {
     detail: fitting(time ? (why ?? state) : [...others, ...countForms(situation.state)], MAX_DETAIL_LENGTH),
     since: sinceOf(situation),
     ...time,
+    ...account.ownTime,
     ...(claim && { claim }),
   };
 };

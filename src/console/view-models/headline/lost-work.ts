@@ -14,6 +14,7 @@ import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { recordsWhere } from '../../store/memo/records-where.ts';
 import { nameOfIn } from '../../store/name-of.ts';
 import type { Forms } from './forms.ts';
+import { appHoldsWork } from '../../../simulation/domain/backup/disaster.ts';
 
 const isRestoring = ({ backupWork }: Vm): boolean => backupWork?.stage === 'writing';
 
@@ -77,9 +78,11 @@ export const lostWorkOf = (state: DatacenterState, since: SimMs): LostWork | nul
   const past = [
     ...reverted,
     ...failovers.flatMap((it) => (it.startedAt >= since ? { ...it, workLostMs: it.workLostMs ?? 0 } : [])),
-    ...vms.flatMap(({ lastRestore, replica }) =>
-      [lastRestore, replica?.lastFailover].flatMap((it) => (it && it.at >= since ? it : [])),
-    ),
+    ...vms.flatMap(({ lastRestore, replica, app }) => {
+      // After an attack, a domain controller goes back for days, but nobody's work is on it.
+      const restore = lastRestore?.point === undefined || appHoldsWork(app) ? lastRestore : null;
+      return [restore, replica?.lastFailover].flatMap((it) => (it && it.at >= since ? it : []));
+    }),
   ].filter(losesAnything);
   const all = [...past, ...vms.filter(isRestoring).map(restoreLoss).filter(losesAnything)];
   if (all.length === 0) return givenUpIn(state, since);

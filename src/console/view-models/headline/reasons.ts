@@ -147,6 +147,7 @@ const CLAUSES: {
     `${resetAt === null ? 'no health check notices' : 'the cluster will notice'} that ${who} ${is} hung`,
   applicationStopped: (_, { who }) => `no health check notices that the application on ${who} has stopped`,
   encrypted: (_, { who }) => `the data of ${who} is encrypted`,
+  filesLost: (_, { who, its }) => `${who} lost ${its} files`,
   hidden: () => 'the cause is hidden until the drill is finished',
   otherSubnet: (_, { who, is }) => `${who} ${is} on a host in the wrong subnet`,
   adapter: (_, { who, has }) => `${who} ${has} no working network adapter`,

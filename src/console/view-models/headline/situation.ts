@@ -57,6 +57,8 @@ export type Account = Pick<Headline, 'tone' | 'claim'> & {
   since?: SimMs | undefined;
   /** This failure ends without an administrator, while people also wait for machines that were stopped on purpose. */
   isBesideStopped?: true;
+  /** `state` tells the time itself, and may report an end. */
+  ownTime?: Pick<Headline, 'ending'>;
   /** The first sentence if there is no time to tell. */
   state: Forms;
   /** What is being done, if `state` does not say so. It stands before a loss of saved work. */

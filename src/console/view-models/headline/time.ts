@@ -75,11 +75,11 @@ const isHindered = ({ state, impact, film, down }: HeadlineContext): boolean => 
 
 const ofFilm = (situation: HeadlineContext, incident: IncidentPeriod | null): Time | null => {
   const { film, state } = situation;
-  if (!film?.ending) return null;
+  if (!film?.ending || film.outcome === 'someStayDown') return null;
   const { ending, outcome, to } = film;
   if (ending.at > state.at) return finishing(outcome === 'keptWorking' ? ending.at : to, situation);
   // An incident can begin without an action, long after the film.
-  if ((incident?.to ?? 0) > ending.at) return null;
+  if ((incident?.to ?? 0) > Math.max(ending.at, ...film.returnsAt)) return null;
   return outcome === 'worksAgain'
     ? afterWait(ending, ending.at - ending.from)
     : { sentence: `Finished after ${formatDuration(ending.ms)}, and everyone kept working.`, ending };

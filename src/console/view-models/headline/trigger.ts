@@ -31,6 +31,7 @@ import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';
 import { nameOfIn } from '../../store/name-of.ts';
 import { compareTexts } from '../../ui/text/natural-order.ts';
 import { downIn, isStuck, reportedBlockersIn, stoppedClustersIn } from '../outages/down.ts';
+import { isDisaster } from '../../../simulation/domain/faults/disaster-faults.ts';
 
 const isRepaired = ({ id, fault }: Cause, { faults }: Tables): boolean =>
   fault !== null &&
@@ -102,6 +103,7 @@ const FOLLOWS: {
   parked: ({ fault }) => fault !== null,
   otherSubnet: ({ fault }) => fault !== null,
   idle: ({ fault }, { why }) => (why === 'paused' ? fault === 'lunFill' : !IDLE_SINCE_LATER.has(why)),
+  filesLost: ({ fault }) => fault !== null && isDisaster({ kind: fault }),
   deciding: () => true,
   unmonitored: ({ ids }, { host }) => ids.vm === undefined && (ids.host ?? host) === host,
   haRestart: ({ ids }, { host }) => (ids.host ?? host) === host,

@@ -2,6 +2,8 @@
 import { clamp, sumOf } from '../../../lib/format/numbers.ts';
 import type { GroupColumns, ZoneColumns } from './columns.ts';
 import { TARGET, TWO_LINES, type Measures, type Structure } from './structure.ts';
+import type { Span } from './geometry.ts';
+import { storesHeightOf } from './store-rows.ts';
 
 export const HEIGHTS = {
   /** The name of a site, and the space below its storage. */
@@ -39,11 +41,18 @@ export const poolHeightOf = (columns: GroupColumns, { hasCopies }: Extras): numb
 
 export type Context = { structure: Structure; measures: Measures; extras: Extras };
 
+/** Returns the width of a zone between the walls of its site. */
+export const insideOf = ({ zone, x, w }: ZoneColumns, measures: Measures): Span => {
+  const wall = zone.site ? measures.wall : 0;
+  return { x: x + wall, w: w - 2 * wall };
+};
+
 /** Returns the arrays of a zone in rows, and the height of each array. */
-export const storageOf = ({ zone, bands, w }: ZoneColumns, { structure, measures, extras }: Context) => {
-  const pools = bands.flat().flatMap((columns) => (hasBelt(columns) ? [] : (columns.group.pool?.id ?? [])));
+export const storageOf = (columns: ZoneColumns, { structure, measures, extras }: Context) => {
+  const { zone, bands } = columns;
+  const pools = bands.flat().flatMap((group) => (hasBelt(group) ? [] : (group.group.pool?.id ?? [])));
   const ids = [...new Set([...zone.arrays, ...pools])];
-  const width = w - (zone.site ? 2 * measures.wall : 0);
+  const width = insideOf(columns, measures).w;
   const perRow = Math.max(1, Math.min(ids.length, Math.floor(width / MIN_ARRAY_WIDTH)));
   const rows = Array.from({ length: Math.ceil(ids.length / perRow) }, (_, i) =>
     ids.slice(i * perRow, (i + 1) * perRow),
@@ -75,7 +84,8 @@ const fixedHeightOf = (columns: ZoneColumns, context: Context): number => {
     (zone.site ? HEIGHTS.siteHead + HEIGHTS.siteFoot : 0) +
     sumOf(bands, ofBand) +
     (bands.length - 1) * HEIGHTS.crossStreet +
-    storage.rows.length * (storage.h + storage.gap)
+    storage.rows.length * (storage.h + storage.gap) +
+    storesHeightOf(zone.stores, insideOf(columns, context.measures).w)
   );
 };
 

@@ -1,7 +1,7 @@
 /**
  * The one layout of a datacenter's picture. It turns a structure and a size into boxes, lanes and streets, and reads
  * nothing from the page. From the top: services, waiting lane, work lane with its switches, hosts, quiet line, spare lanes,
- * storage. A *street* is the gap left of a host or array, in which a wire runs down to it. See docs/picture-layout.md.
+ * storage, backup stores. A *street* is the gap left of a host or array, in which a wire runs down to it. See docs/picture-layout.md.
  */
 import type { ArrayId, HostId, NetworkId } from '../../../simulation/domain/ids.ts';
 import { zoneColumns, type GroupColumns, type ZoneColumns } from './columns.ts';
@@ -11,6 +11,7 @@ import {
   hasBelt,
   HEIGHTS,
   hostHeightIn,
+  insideOf,
   lanesIn,
   poolHeightOf,
   rowCountIn,
@@ -22,6 +23,7 @@ import { quietLineOf, type LineLabel, type QuietLine } from './quiet-line.ts';
 import type { Seating } from './seats.ts';
 import { serviceRowOf, type ServiceRowLayout } from './service-row.ts';
 import { BAY, TARGET, type HostGroup, type Measures, type Structure, type Zone } from './structure.ts';
+import { STORE, storeBoxesOf, storesHeightOf, type StoreBox } from './store-rows.ts';
 
 /** `approach` is the route from the waiting lane into the street beside the box. Its last point is in that street. */
 export type Reachable = Box & { approach: Point[] };
@@ -52,12 +54,15 @@ export type ZoneLayout = {
   label: Reachable | null;
   groups: GroupLayout[];
   arrays: ArrayBox[];
+  stores: StoreBox[];
 };
 
 export type PictureLayout = Size &
   ServiceRowLayout & {
     zones: ZoneLayout[];
     areStacked: boolean;
+    /** The backup stores below all zones. */
+    outside: StoreBox[];
     /** The gap after each zone but the last, and the place of a witness that stands in the first gap. */
     gaps: Box[];
     witness: (LineLabel & { of: HostGroup }) | null;
@@ -151,8 +156,7 @@ const groupLayoutOf = (
 
 const arrayBoxesOf = (columns: ZoneColumns, top: number, street: number, placing: Placing): ArrayBox[] => {
   const { rows, h, gap, diskRows } = storageOf(columns, placing);
-  const wall = columns.zone.site ? placing.measures.wall : 0;
-  const inner = { x: columns.x + wall, w: columns.w - 2 * wall };
+  const inner = insideOf(columns, placing.measures);
   return rows.flatMap((ids, row) =>
     divideEvenly(inner, ids.length, placing.measures.street).map((span, i): ArrayBox => {
       const y = top + gap + row * (h + gap);
@@ -198,8 +202,10 @@ const zoneLayoutOf = (columns: ZoneColumns, top: number, isAtTop: boolean, placi
     return placed;
   });
   const arrays = arrayBoxesOf(columns, y, street, placing);
-  const bottom = Math.max(y, ...arrays.map(bottomOf)) + (zone.site ? HEIGHTS.siteFoot : 0);
-  return { zone, box: { x, w, y: top, h: bottom - top }, label, groups, arrays };
+  y = Math.max(y, ...arrays.map(bottomOf));
+  const stores = storeBoxesOf(zone.stores, insideOf(columns, measures), y);
+  const bottom = Math.max(y, ...stores.map(bottomOf)) + (zone.site ? HEIGHTS.siteFoot : 0);
+  return { zone, box: { x, w, y: top, h: bottom - top }, label, groups, arrays, stores };
 };
 
 const gapsBetween = (zones: readonly ZoneLayout[], areStacked: boolean): Box[] =>
@@ -245,6 +251,14 @@ const withWitnessBetween = (structure: Structure): { owner: HostGroup | undefine
   return { owner, structure: { ...structure, zones } };
 };
 
+/** Where sites stand above each other, as on a phone, those in which something still happens come first. */
+const withRuinsLast = (structure: Structure): Structure => ({
+  ...structure,
+  zones: structure.zones.toSorted(
+    (a, b) => Number(a.site?.isDestroyed ?? 0) - Number(b.site?.isDestroyed ?? 0),
+  ),
+});
+
 const WITNESS_HEIGHT = 50;
 
 /**
@@ -255,16 +269,15 @@ export const pictureLayoutOf = (whole: Structure, room: Size | Box, measures: Me
   const box = { x: 0, y: 0, ...room };
   const moved = withWitnessBetween(whole);
   const beside = zoneColumns(moved.structure, box, measures);
-  const { zones: columns, areStacked } = beside.areStacked ? zoneColumns(whole, box, measures) : beside;
+  const { zones: columns, areStacked } = beside.areStacked
+    ? zoneColumns(withRuinsLast(whole), box, measures)
+    : beside;
   const structure = areStacked ? whole : moved.structure;
-  const row = serviceRowOf(
-    structure.services,
-    { x: box.x + measures.margin, w: box.w - 2 * measures.margin },
-    box.y,
-  );
+  const span = { x: box.x + measures.margin, w: box.w - 2 * measures.margin };
+  const row = serviceRowOf(structure.services, span, box.y);
   const hasLane = structure.services !== null || structure.switches.length > 0;
   const top = hasLane ? row.lanes.working + BELOW_LANE : box.y + 2;
-  const bottom = Math.min(6, measures.margin);
+  const bottom = storesHeightOf(structure.outside, span.w) + Math.min(6, measures.margin);
   const stacks = areStacked ? [columns] : columns.map((zone) => [zone]);
   const { context, height, seating } = fitHeight(stacks, bottomOf(box) - top - bottom, structure, measures);
   const placing = { ...context, waitingY: row.lanes.waiting };
@@ -288,6 +301,7 @@ export const pictureLayoutOf = (whole: Structure, room: Size | Box, measures: Me
     h: top + height + bottom,
     zones,
     areStacked,
+    outside: storeBoxesOf(structure.outside, span, top + height, STORE.maxOutside),
     gaps,
     witness:
       areStacked || !moved.owner
@@ -321,6 +335,11 @@ export const dockOf = (host: HostBox): number => rightOf(host) - TARGET;
 export const arraysIn = (layout: PictureLayout): ArrayBox[] => [
   ...layout.zones.flatMap(({ arrays }) => arrays),
   ...groupsIn(layout).flatMap(({ belt }) => belt ?? []),
+];
+
+export const storeBoxesIn = ({ zones, outside }: PictureLayout): StoreBox[] => [
+  ...zones.flatMap(({ stores }) => stores),
+  ...outside,
 ];
 
 /** Whether each host of a group has its own line down to the storage. Otherwise its paths appear in the spare lane when needed. */

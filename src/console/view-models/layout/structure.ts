@@ -1,8 +1,9 @@
 /**
  * The input of the layout: what a picture has to make room for. It holds nothing that a fault or the passing of time can
- * change, which is why a picture keeps its layout throughout an incident.
+ * change, which is why a picture keeps its layout throughout an incident. Only a disaster can: it brings the assumed
+ * backup stores into view, and moves a destroyed site behind the others.
  */
-import type { ArrayId, HostId, NetworkId, SiteId } from '../../../simulation/domain/ids.ts';
+import type { ArrayId, HostId, NetworkId, SiteId, StoreId } from '../../../simulation/domain/ids.ts';
 
 /** The hosts of one cluster in one site, or hosts that are in no cluster. They share a quiet line. */
 export type HostGroup = {
@@ -20,10 +21,17 @@ export type HostGroup = {
 };
 
 /** A site, or the whole datacenter if it has no sites. */
-export type Zone = { site: { id: SiteId; name: string } | null; groups: HostGroup[]; arrays: ArrayId[] };
+export type Zone = {
+  site: { id: SiteId; name: string; isDestroyed?: true } | null;
+  groups: HostGroup[];
+  arrays: ArrayId[];
+  stores?: StoreId[];
+};
 
 export type Structure = {
   zones: Zone[];
+  /** The backup stores that stand in none of the zones. */
+  outside?: StoreId[];
   /** The number of services; null if the picture has no row for them. */
   services: number | null;
   /** The switches through which users reach the virtual machines. */

@@ -7,11 +7,13 @@ import type { Action } from '../../ui/menus/action.ts';
 import { connectAction } from '../connect/connect-action.ts';
 import { MIGRATION_LABELS, type Card, type CardEntry, type MigrationCommand } from './card.ts';
 import type { SelectionChoices } from './choices.ts';
+import type { RecoveryEntry as RecoveryAction } from '../disaster/recovery-entries.ts';
 
 type RunCardAction = {
   (name: 'healFault', args: { fault: FaultId }): unknown;
   (name: 'startVm' | 'resumeVm', args: { vm: VmId }): unknown;
   (name: 'startHost', args: { host: HostId }): unknown;
+  (name: RecoveryAction['name'], args: RecoveryAction['args']): unknown;
   (name: MigrationCommand, args: { vm: VmId; to: HostId }): unknown;
 };
 
@@ -77,6 +79,8 @@ const entryAction = (entry: CardEntry, { choices }: Card, tools: CardTools): Omi
         asks: faultOfferText(entry.fault),
         run: () => tools.inject(entry.fault),
       };
+    case 'recover':
+      return { icon: 'heal', disabled, run: () => void order(entry.name, entry.args) };
     case 'connect':
       return connectAction(entry.vm, tools);
     case 'heal':
@@ -135,5 +139,7 @@ const entryAction = (entry: CardEntry, { choices }: Card, tools: CardTools): Omi
 export const cardActions = (card: Card, tools: CardTools): Action[] =>
   card.entries.flatMap((entry, i) => {
     const action = { ...entryAction(entry, card, tools), id: String(i), label: entry.label };
-    return entry.kind === 'inject' || entry.kind === 'heal' ? outsideDrills(tools, action) : action;
+    return entry.kind === 'inject' || entry.kind === 'heal' || entry.kind === 'recover'
+      ? outsideDrills(tools, action)
+      : action;
   });

@@ -16,6 +16,9 @@ import { VM_ACTIONS } from '../../store/selectors/vms/vm-actions.ts';
 import { selectionChoicesOf, type SelectionChoices } from './choices.ts';
 import { flowsFrom, siteReplicasIn, TO_REPLICAS } from './replica-flows.ts';
 import { lookUpId } from './topology.ts';
+import { PROTECTION_LABELS } from '../../../simulation/domain/backup/stores.ts';
+import { recoveryEntriesOf, type RecoveryEntry } from '../disaster/recovery-entries.ts';
+import { scheduleText } from '../disaster/store-text.ts';
 
 export const MIGRATION_LABELS = { liveMigrate: 'Live migrate to', quickMigrate: 'Quick migrate to' } as const;
 export type MigrationCommand = keyof typeof MIGRATION_LABELS;
@@ -28,6 +31,7 @@ export type CardEntry = { label: string } & (
   | { kind: 'startHost' | 'resumeNode' | 'evacuateNode'; host: HostId }
   | { kind: 'migrate'; way: MigrationCommand; otherwise: MigrationCommand | undefined }
   | { kind: 'failOverSite' | 'failOverReplicas'; site: SiteId }
+  | RecoveryEntry
 );
 
 /** `about` is empty where the name says it all. */
@@ -77,12 +81,18 @@ const commonFaults = (choices: Card['choices'], tables: Tables): Fault[] => {
     if (tables.vms.get(vm)?.phase.kind !== 'running') return [];
     return [{ kind: 'guestBugcheck', vm, autoReboot: true }];
   }
+  if (choices.kind === 'store') return [];
   const array = lookUpId(tables.arrays, choices.id)?.id;
-  if (array && tables.arrays.get(array)!.pool) return [{ kind: 'poolFill', array }];
+  if (array && tables.arrays.get(array)!.pool)
+    return [
+      { kind: 'poolFill', array },
+      { kind: 'arrayDestroyed', array },
+    ];
   if (array)
     return [
       { kind: 'arrayDown', array },
       { kind: 'controllerFailover', array, controller: 'A' },
+      { kind: 'arrayDestroyed', array },
     ];
   const { id: lun, witness, cluster, inPool } = lookUpId(tables.luns, choices.id)!;
   return [
@@ -151,6 +161,8 @@ const aboutOf = (id: string, tables: Tables): string => {
     return flowsFrom(tables, site.id)
       .map(({ sends, to, word }) => `Replication${sends ? ` to ${to.name}` : ''}: ${word}`)
       .join('. ');
+  const store = lookUpId(tables.stores, id);
+  if (store) return `${PROTECTION_LABELS[store.protection]}. ${scheduleText(store)}`;
   const lun = lookUpId(tables.luns, id);
   return lun ? formatMB(lun.sizeMB) : '';
 };
@@ -159,6 +171,9 @@ const aboutOf = (id: string, tables: Tables): string => {
 export const cardOf = (tables: Tables, id: string): Card | null => {
   const choices = selectionChoicesOf(tables, id);
   if (choices.kind === 'none') return null;
+  const recovery = recoveryEntriesOf(id, tables);
+  if (recovery)
+    return { choices, about: aboutOf(id, tables), entries: [...recovery, ...failoverOf(id, tables)] };
   const common = commonFaults(choices, tables);
   const active = faultsOn(choices, common, tables);
   const repairs = active.flatMap(({ id: fault, fault: { kind } }): CardEntry[] => {

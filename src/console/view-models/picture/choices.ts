@@ -1,6 +1,6 @@
 /** Describes what can be done with the selected object, as plain data. Labels and actions are built from it elsewhere. */
 import { drainLabel } from '../../../simulation/domain/hosts/drain-label.ts';
-import type { ArrayId, HostId, LunId, VmId } from '../../../simulation/domain/ids.ts';
+import type { ArrayId, HostId, LunId, StoreId, VmId } from '../../../simulation/domain/ids.ts';
 import type { NodeState } from '../../../simulation/domain/records/failover-cluster.ts';
 import { type Host } from '../../../simulation/domain/records/hardware.ts';
 import { type Vm } from '../../../simulation/domain/records/virtual-machines.ts';
@@ -28,6 +28,7 @@ export type SelectionChoices =
       targets: Target[];
     }
   | PartChoices
+  | { kind: 'store'; id: StoreId; name: string }
   | { kind: 'storage'; id: LunId | ArrayId; name: string };
 
 /** Returns the hosts of the machine's VirtualCenter. */
@@ -76,6 +77,8 @@ export const selectionChoicesOf = (tables: Tables, id: string | null): Selection
   if (host) return hostChoices(host, tables);
   const vm = lookUpId(tables.vms, id);
   if (vm) return vmChoices(vm, tables);
+  const store = lookUpId(tables.stores, id);
+  if (store) return { kind: 'store', id: store.id, name: store.name };
   const storage = lookUpId(tables.luns, id) ?? lookUpId(tables.arrays, id);
   return storage
     ? { kind: 'storage', id: storage.id, name: storage.name }

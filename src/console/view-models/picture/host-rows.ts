@@ -20,7 +20,7 @@ import { heartbeatsOf, type Heartbeats } from './heartbeats.ts';
 import { hostLinksOf, type HostLinks } from './links.ts';
 
 /** `word` is the short form of `text`, for the header of a node. */
-export type HostAppearance = { state: PartState; tone: Status; text: string; word?: string };
+export type HostAppearance = { state: PartState; tone: Status; text: string; word?: string; isRuin?: true };
 
 export type HostRow = {
   id: HostId;
@@ -65,6 +65,16 @@ const maintenanceAppearance = ({ maintenance }: Host): HostAppearance | null =>
     : { ...appearanceOf('planned', 'In Maintenance Mode', 'Maintenance'), tone: 'paused' });
 
 export const NO_POWER = 'No power';
+
+export const ENCRYPTED = 'Encrypted';
+
+/** An attacked host is reinstalled while the attack is contained. */
+const damagedAppearance = ({ damage }: Host, { tables }: DatacenterState): HostAppearance => {
+  if (damage === 'destroyed') return { ...appearanceOf('failed', 'Destroyed', 'Destroyed'), isRuin: true };
+  return [...tables.faults.values()].some(({ work }) => work?.stage === 'containing')
+    ? appearanceOf('moving', 'Being reinstalled after the attack', 'Reinstalling')
+    : appearanceOf('failed', 'Encrypted by ransomware', ENCRYPTED);
+};
 
 const offAppearance = (host: Host, { tables }: DatacenterState, isDown: boolean): HostAppearance =>
   [...tables.faults.values()].some(({ fault }) => takesPower(fault, host.id, host.site))
@@ -129,6 +139,7 @@ const nodeAppearance = (host: Host, node: Node, state: DatacenterState, progress
 
 /** The state of a host. Its node is shown as Down only after the other nodes have removed it. Without `now` it has no percentage. */
 export const hostAppearance = (host: Host, state: DatacenterState, now: number | null): HostAppearance => {
+  if (host.damage) return damagedAppearance(host, state);
   const { tables } = state;
   const node = host.node === null ? undefined : tables.nodes.get(host.node);
   const progress = percent(now === null ? null : hostProgress(host, node, now));

@@ -41,9 +41,10 @@ const areSitesApart = (a: HostId, b: HostId, { hosts }: Tables): boolean => {
 
 /**
  * Returns the host in which a picture draws a machine. After a failure, another site may own its group long before it can
- * start there, and would look broken. So the machine stands where it last ran.
+ * start there, and would look broken. So the machine stands where it last ran. One without files does so until it is rebuilt.
  */
 export const standsOn = (vm: Vm, tables: Tables): HostId => {
+  if (vm.loss) return vm.loss.rebuild?.work?.host ?? vm.lastHost;
   const host = whereIs(vm, tables);
   const isDown = vmHost(vm.phase) === null && vm.outage?.planned === false;
   return isDown && areSitesApart(host, vm.lastHost, tables) ? vm.lastHost : host;

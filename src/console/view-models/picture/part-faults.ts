@@ -64,7 +64,16 @@ const faultsOf = (tables: Tables, id: string): { name: string; faults: Fault[] }
       faults: [{ kind: part === 'dns' ? 'dnsDown' : 'dcDown', server: server.id }],
     };
   const site = lookUpId(tables.sites, record);
-  if (site) return { name: site.name, faults: [{ kind: 'siteLoss', site: site.id }] };
+  if (site)
+    return {
+      name: site.name,
+      faults: site.damage
+        ? []
+        : [
+            { kind: 'siteLoss', site: site.id },
+            { kind: 'siteDestroyed', site: site.id },
+          ],
+    };
   const link = lookUpId(tables.siteLinks, record);
   if (link) return { name: link.name, faults: [{ kind: 'siteLinkLoss', siteLink: link.id }] };
   const cluster = lookUpId(tables.clusters, record);

@@ -24,10 +24,14 @@ export type PartKind =
   | 'tie'
   | 'side'
   | 'site'
+  | 'store'
   | 'link';
 
-/** `word` is a short label for the state. `isNamed`: the label begins with the name of the part. */
-export type PartCondition = { state: PartState; word: string; isNamed?: boolean };
+/**
+ * `word` is a short label for the state. `isNamed`: the label begins with the name of the part. `isRuin`: the part is
+ * destroyed, and can only be replaced.
+ */
+export type PartCondition = { state: PartState; word: string; isNamed?: boolean; isRuin?: true };
 
 /**
  * `isForward`: the part is in the foreground because it explains what is happening. It is then drawn even if other
@@ -47,6 +51,7 @@ export const TONES: Record<PartState, Status> = {
 export const fine = (word: string): PartCondition => ({ state: 'fine', word });
 export const atRisk = (word: string): PartCondition => ({ state: 'atRisk', word });
 export const failed = (word: string): PartCondition => ({ state: 'failed', word });
+export const ruined = (word: string): PartCondition => ({ state: 'failed', word, isRuin: true });
 export const halted = (word: string): PartCondition => ({ state: 'halted', word });
 export const movingCondition = (word: string): PartCondition => ({ state: 'moving', word });
 

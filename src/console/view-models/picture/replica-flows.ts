@@ -14,6 +14,7 @@ import {
   type PartCondition,
   type PicturePart,
 } from './part-state.ts';
+import { isReplicaLost } from './replicas.ts';
 
 /**
  * A flow leads from the copies that may run to the others. `isBack`: from the second group to the first. `sends`: the
@@ -28,6 +29,7 @@ export type ReplicaFlow = PicturePart & {
 };
 
 const WORST_FIRST = [
+  failed('Stopped'),
   failed('Critical'),
   atRisk('Two copies run'),
   halted('Removed'),
@@ -38,8 +40,8 @@ const WORST_FIRST = [
   fine('Normal'),
 ];
 
-/** Returns an index into `WORST_FIRST`. Health stays Normal until a cycle is missed, even if the replica's host is off. */
-const rankOf = ({ replica }: Vm, { hosts }: Tables): number => {
+/** Health stays Normal until a cycle is missed, even if the replica's host is off. */
+const healthRankOf = ({ replica }: Vm, { hosts }: Tables): number => {
   const { mode, health, trouble, firstCopy } = replica!;
   if (mode === 'Replica') return trouble === 'twoCopies' ? 1 : trouble === 'removed' ? 2 : 3;
   if (health === 'Critical') return 0;
@@ -47,6 +49,10 @@ const rankOf = ({ replica }: Vm, { hosts }: Tables): number => {
   if (firstCopy?.step === 'exported') return 4;
   return trouble === 'firstCopy' || trouble === 'resynchronizing' ? 5 : 4;
 };
+
+/** Returns an index into `WORST_FIRST`. Nothing is sent while a disaster has taken either copy. */
+const rankOf = (vm: Vm, tables: Tables): number =>
+  vm.loss || isReplicaLost(vm, tables) ? 0 : 1 + healthRankOf(vm, tables);
 
 const conditionOf = (vms: readonly Vm[], tables: Tables): PartCondition => {
   const worst = WORST_FIRST[rankOf(vms[0], tables)];

@@ -23,6 +23,11 @@ const kindOf = ({ replica }: Vm): string =>
 
 const MAX_NAMED = 2;
 
+/** Whether a disaster has left nothing of a machine's replica. */
+export const isReplicaLost = ({ replica, loss }: Vm, { luns, arrays }: Tables): boolean =>
+  replica!.machine.luns.some((lun) => arrays.get(luns.get(lun)!.array)?.damage) ||
+  (loss !== undefined && replica!.log.lastCopyAt === null && !replica!.former);
+
 export const copiesByHost = ({ vms }: Tables): Map<HostId, Vm[]> => {
   const all = new Map<HostId, Vm[]>();
   for (const vm of vms.values())

@@ -3,7 +3,15 @@ import { isSiteSilent } from '../../../simulation/domain/terms/console-status.ts
 import type { ArrayId, HostId, SiteId, SiteLinkId } from '../../../simulation/domain/ids.ts';
 import type { SiteLink } from '../../../simulation/domain/records/sites.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
-import { failed, fine, halted, picturePartOf, type PartCondition, type PicturePart } from './part-state.ts';
+import {
+  failed,
+  fine,
+  halted,
+  picturePartOf,
+  ruined,
+  type PartCondition,
+  type PicturePart,
+} from './part-state.ts';
 
 export type SitePart = PicturePart & {
   id: SiteId;
@@ -14,19 +22,22 @@ export type SitePart = PicturePart & {
 export type SiteLinkPart = PicturePart & { id: SiteLinkId; between: [SiteId, SiteId] };
 
 export const SITE_LOST = 'Site lost';
+export const SITE_DESTROYED = 'Destroyed';
 
 /** Returns all sites, each with those of the given hosts that are located in it. */
 export const sitePartsOf = (tables: Tables, hosts: readonly HostId[]): SitePart[] =>
-  [...tables.sites.values()].map(({ id, name, down, fileServers }) => ({
+  [...tables.sites.values()].map(({ id, name, down, damage, fileServers }) => ({
     ...picturePartOf(
       id,
       'site',
       name,
-      down
-        ? failed(SITE_LOST)
-        : isSiteSilent(tables.hosts.values(), id)
-          ? failed('Not responding')
-          : fine('Up'),
+      damage
+        ? ruined(SITE_DESTROYED)
+        : down
+          ? failed(SITE_LOST)
+          : isSiteSilent(tables.hosts.values(), id)
+            ? failed('Not responding')
+            : fine('Up'),
     ),
     id,
     fileServers,

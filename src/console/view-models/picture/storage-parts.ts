@@ -16,6 +16,7 @@ import {
   movingCondition,
   partId,
   picturePartOf,
+  ruined,
   type PartCondition,
   type PicturePart,
 } from './part-state.ts';
@@ -104,10 +105,12 @@ export const arrayPartOf = (array: StorageArray, tables: Tables): ArrayPart => {
   const { id, name, controllersOut } = array;
   const { status, says } = arrayHealth(array);
   const [mark] = status === 'ok' ? marksOn(id, { tables }) : [];
+  const own = mark ? atRisk(mark) : ARRAY_CONDITIONS[status](says);
+  const damaged = array.damage && (array.damage === 'destroyed' ? ruined('destroyed') : failed('encrypted'));
   return {
-    ...picturePartOf(id, 'array', name, mark ? atRisk(mark) : ARRAY_CONDITIONS[status](says)),
+    ...picturePartOf(id, 'array', name, damaged ?? own),
     id,
-    isNamed: arrayFailure(array) !== null,
+    isNamed: !damaged && arrayFailure(array) !== null,
     copy: copyOf(array, tables),
     ...(array.pool && { pool: array.pool.servers.length }),
     controllers: CONTROLLERS.slice(0, array.pool ? 0 : array.controllers).map((key) =>

@@ -23,6 +23,8 @@ import { marksOn } from './marks.ts';
 import { standsOn } from './moves.ts';
 import type { PartState } from './part-state.ts';
 import { elapsedFraction } from './elapsed-fraction.ts';
+import type { StoreId } from '../../../simulation/domain/ids.ts';
+import { lossAppearance } from './loss-appearance.ts';
 
 export type TileAppearance = {
   state: PartState;
@@ -37,6 +39,10 @@ export type TileAppearance = {
   fraction?: number;
   /** The machine's data are encrypted, which no restart mends. It gets a lock in place of the cross. */
   isEncrypted?: true;
+  /** The machine has no files, and so no host. It stands where it last ran. */
+  isAway?: true;
+  /** The backup store from which the machine is being restored. */
+  store?: StoreId;
   /** How far good news has faded, from 0 to 1. */
   faded?: number;
   /** The state in full, for the label and the details. */
@@ -115,6 +121,7 @@ const IO_PAUSED = plain('warning', 'I/O paused', 'Running, waiting for its disk'
 
 const failedAppearance = (vm: Vm, state: DatacenterState): TileAppearance => {
   const { blocker } = blockedIn(state, vm.id)!;
+  if (blocker.kind === 'filesLost') return lossAppearance(vm, blocker, state);
   const label = blockerLabel(blocker, state.diagnosis);
   const power = state.tables.hosts.get(standsOn(vm, state.tables))?.power;
   if (label === null) return plain('error', power && isUnknown(power) ? 'No response' : 'Down');

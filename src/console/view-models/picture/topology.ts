@@ -50,7 +50,7 @@ const framesOf = (tables: Tables): ClusterFrame[] => {
 };
 
 /** Whether an object can be drawn in several frames. */
-export const isInSeveralFrames = (id: string): boolean => /^(network|server|site|siteLink):/.test(id);
+export const isInSeveralFrames = (id: string): boolean => /^(network|server|site|siteLink|store):/.test(id);
 
 /** The cluster of an object; null if it is in none, undefined if there is no such object. */
 const clusterOf = (tables: Tables, id: string): ClusterId | null | undefined => {

@@ -8,6 +8,7 @@ import type { FaultKind, FaultOf } from '../../../simulation/domain/faults.ts';
 import type { AnyId, FaultId, GuestClusterId, VmId } from '../../../simulation/domain/ids.ts';
 import type { SimMs } from '../../../simulation/domain/units.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
+import type { RecoveryJob } from '../disaster/recovery-entries.ts';
 
 /** The replica actions that discard no saved data, so that one button can run them for all replicas. */
 export const FOR_ALL_REPLICAS = [
@@ -23,6 +24,7 @@ export type ProblemRemedy =
   | { name: 'healFault'; args: { fault: FaultId } }
   | { name: 'startVm' | 'resumeVm' | 'resetVm' | (typeof FOR_ALL_REPLICAS)[number]; vms: VmId[] }
   | { name: 'failOverApplication'; args: { guestCluster: GuestClusterId; to: VmId } }
+  | { name: RecoveryJob; args: Record<never, never> }
   | WarningAction;
 
 export type DatacenterProblem = ProblemPredicate & {

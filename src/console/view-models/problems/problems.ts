@@ -22,6 +22,8 @@ import { memoryProblems, spaceProblems } from './space-problems.ts';
 import { storageEffects } from './storage-effects.ts';
 import type { ProblemContext, FaultEffect, FaultEffects, DatacenterProblem } from './problem.ts';
 import { warningProblems } from './warning-problems.ts';
+import { isDisaster } from '../../../simulation/domain/faults/disaster-faults.ts';
+import { disasterProblem } from './disaster-problems.ts';
 
 const EFFECTS: FaultEffects<Record<Fault['kind'], unknown>> = {
   ...nodeEffects,
@@ -74,7 +76,9 @@ const effectOf = (fault: Fault, context: ProblemContext): FaultEffect | null => 
   return ofState?.(fault, context) ?? null;
 };
 
-const ofFault = ({ id, fault, since }: ActiveFault, context: ProblemContext): DatacenterProblem | null => {
+const ofFault = (active: ActiveFault, context: ProblemContext): DatacenterProblem | null => {
+  const { id, fault, since } = active;
+  if (isDisaster(fault)) return disasterProblem(active, context);
   const effect = effectOf(fault, context);
   if (!effect) return null;
   const { on = namedBy(fault)[0], name = context.nameOf(on) } = effect;

@@ -63,7 +63,7 @@ export const siteEffects: FaultEffects<SiteFaults> = {
       failover?.forced && !failover.twoTruths && failover.endedAt === null && failover.workLostMs === null;
     return {
       severity: 'serious',
-      ...withDetail('is lost', 'it has no power and no connection'),
+      ...withDetail('has no power', 'its lines are dead, and its data is intact'),
       ...(isAtStake ? { reason: 'Restoring it now can stop the failover.' } : {}),
     };
   },

@@ -13,6 +13,7 @@ import { underWayIn } from '../advice/under-way.ts';
 import { downIn, hasPlan, isLasting } from '../outages/down.ts';
 import { headingOf } from './heading.ts';
 import type { DatacenterProblem } from './problem.ts';
+import { hasLostFiles } from '../../store/selectors/storage/shown-stores.ts';
 
 /** `prospect` says what happens if nobody acts, and `line` what the way back does. */
 export type ToDo = { heading: DatacenterProblem | undefined; prospect: string; line: string };
@@ -114,6 +115,11 @@ export const toDoOf = (
           state,
         ) ?? [],
     );
+  // A disaster has one cause, and its headline and its own sections say the rest.
+  if (hasLostFiles(state)) {
+    const heading = problems.find(({ id }) => id.startsWith('fault:')) ?? problems.find(({ claim }) => claim);
+    return { heading, prospect: '', line: running ?? (stages.length > 0 ? way!.text : '') };
+  }
   const prospect = prospectOf(state, problems, way);
   // Whatever else remains has its row among the problems.
   const idle = () =>

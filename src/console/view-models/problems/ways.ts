@@ -5,7 +5,7 @@ import {
   isFailback,
   lossesText,
 } from '../../../simulation/domain/diagnosis/way-back-text.ts';
-import { sentences } from '../../../simulation/domain/diagnosis/wording.ts';
+import { machinesText, sentences } from '../../../simulation/domain/diagnosis/wording.ts';
 import type { NameOf } from '../../../simulation/domain/outages/event-text.ts';
 import { isMigration } from '../../../simulation/domain/outages/recovery-plan.ts';
 import type { PricedWait, WayBack } from '../../../simulation/domain/outages/way-back.ts';
@@ -17,6 +17,7 @@ import {
 } from '../../../simulation/domain/array-replication/loss.ts';
 import type { RequestedForm } from '../../store/window/requested-form.ts';
 import { runPlanOffer } from './plan-offer.ts';
+import { RECOVERY_LABELS } from '../disaster/recovery-entries.ts';
 
 export type Way = {
   key: 'site' | 'replicas' | 'return' | 'copy';
@@ -90,9 +91,33 @@ const returnNote = ({ summary, stages, downtime }: WayBack): string => {
     : sentences(price, `${summary}.`);
 };
 
+const RECOVERY_STEPS: ReadonlySet<string> = new Set(Object.keys(RECOVERY_LABELS));
+
+export const isRecovery = ({ stages }: Pick<WayBack, 'stages'>): boolean =>
+  stages.some(({ steps }) => steps.some(({ name }) => RECOVERY_STEPS.has(name)));
+
+/** The plan for a disaster has the failovers among its steps, so it is the only way. */
+const recoveryOf = (way: WayBack, nameOf: NameOf): Way => {
+  const { mayRiskData } = runPlanOffer(way);
+  const { down } = way.remains;
+  return {
+    key: 'return',
+    label: `Start the recovery${mayRiskData ? '…' : ''}`,
+    does: mayRiskData ? 'showSteps' : 'run',
+    note: sentences(
+      way.wait === null && `Takes ${aboutText(way.normalAt - way.plan.at)}.`,
+      down.length > 0 && `${machinesText(down, { nameOf })} cannot be brought back.`,
+      `${way.summary}.`,
+    ),
+    wait: way.wait,
+    isMain: true,
+  };
+};
+
 /** A failover comes first and stands out. The way back stands out if it shortens a wait, or if all is calm. */
 export const waysOutOf = (way: WayBack, nameOf: NameOf): Way[] => {
   const { plan, stages, wait, isHeldUp, shortensWait } = way;
+  if (isRecovery(way)) return [recoveryOf(way, nameOf)];
   const failovers = failoversOf(way, nameOf).map((it, i) => ({ ...it, isMain: i === 0 }));
   if (stages.length === 0) return failovers;
   const { mayRiskData } = runPlanOffer(way);

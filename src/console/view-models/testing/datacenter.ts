@@ -32,7 +32,8 @@ export type DatacenterName =
   | 'hyperconverged'
   | 'fuel-company'
   | 'replica'
-  | 'twelve-nodes';
+  | 'twelve-nodes'
+  | 'wholesaler';
 
 export const fileOf = (name: DatacenterName): object =>
   JSON.parse(

@@ -71,7 +71,7 @@ export const FAULT_CASES: Record<FaultKind, FaultCase> = {
     host: 'Not Responding',
   }),
   siteLoss: nodeLost('{site} was lost', 'witness in a third site', {
-    problem: '{site} is lost',
+    problem: '{site} has no power',
     host: 'Not Responding',
     machine: 'Stopped',
     next: 'Fail over to the copies in Site B',
@@ -252,7 +252,7 @@ export const FAULT_CASES: Record<FaultKind, FaultCase> = {
     machine: 'Stopped',
   }),
   ransomwareAttack: nodeLost('attacked the domain', 'immutable or offline', {
-    problem: 'ransomware',
+    problem: 'The domain is compromised',
     host: 'Not Responding',
     machine: 'Stopped',
   }),

@@ -19,6 +19,7 @@ import { splitWords } from '../search/matching.ts';
 import { search } from '../search/search.ts';
 import {
   commonOf,
+  DISASTERS,
   FAULT_TABS,
   firstFault,
   missingObjectsOf,
@@ -33,6 +34,8 @@ import '../commands.css';
 import './break.css';
 
 const COMMON = 'Common';
+const PICTURE_TABS = [COMMON, 'Disasters'];
+const PICTURES = { ...PICTURED, ...DISASTERS };
 const STEPS: Record<string, number | undefined> = { ArrowDown: 1, ArrowUp: -1 };
 
 /** A fault as it is listed. The search may have filled in its objects. */
@@ -113,7 +116,7 @@ export function BreakDialog({ on, onClose }: { on: string | null; onClose: () =>
     setInjected([...injected, notice]);
     faults.onQuery('');
   };
-  const isPictured = !found && tab === COMMON;
+  const isPictured = !found && PICTURE_TABS.includes(tab);
   return (
     <Dialog
       title="Break something"
@@ -196,15 +199,15 @@ function FaultSearch({
 
 function FaultTabs(faults: Faults) {
   const { tab, inTab, selected, onTab, onSelect } = faults;
-  const cards = inTab(COMMON).map(({ id, fault }) => {
-    const { title, part } = PICTURED[fault]!;
+  const cardOf = ({ id, fault }: FaultForm) => {
+    const { title, part } = PICTURES[fault]!;
     return { id, title, picture: <FaultSketch part={part} /> };
-  });
-  const pictures = () => (
+  };
+  const pictures = (name: string) => (
     <PictureChoice
-      label="Common faults"
+      label={name === COMMON ? 'Common faults' : name}
       className="break-common"
-      cards={cards}
+      cards={inTab(name).map(cardOf)}
       value={selected?.id}
       onChange={onSelect}
     />
@@ -213,14 +216,15 @@ function FaultTabs(faults: Faults) {
     id: name,
     title: name,
     count: inTab(name).length,
-    content: () => <Names {...faults} listed={inTab(name).map(listedOf)} />,
+    content: () =>
+      PICTURE_TABS.includes(name) ? pictures(name) : <Names {...faults} listed={inTab(name).map(listedOf)} />,
   }));
   return (
     <Tabs
       label="Faults"
       value={tab}
       onChange={onTab}
-      tabs={[{ id: COMMON, title: COMMON, content: pictures }, ...lists]}
+      tabs={[{ id: COMMON, title: COMMON, content: () => pictures(COMMON) }, ...lists]}
     />
   );
 }

@@ -12,6 +12,7 @@ import { kindIn } from '../choices.ts';
 import { kindsOf } from '../grouping.ts';
 import { onlyOfTheirKind, relatedObjects } from '../related.ts';
 import type { SketchedPart } from './fault-sketch.tsx';
+import type { DisasterFaults } from '../../../../simulation/domain/faults/disaster-faults.ts';
 
 export type FaultForm = ActionForm & { fault: FaultKind };
 
@@ -32,12 +33,21 @@ export const PICTURED: Partial<Record<FaultKind, { title: string; part: Sketched
 
 const PLACES = 6;
 
+/** The faults that destroy data have a tab of their own, with pictures. */
+export const DISASTERS: Record<keyof DisasterFaults, { title: string; part: SketchedPart }> = {
+  arrayDestroyed: { title: 'The storage is destroyed', part: 'ruinedArray' },
+  siteDestroyed: { title: 'Fire destroys a site', part: 'ruinedSite' },
+  datacenterDestroyed: { title: 'Fire destroys the datacenter', part: 'ruins' },
+  ransomwareAttack: { title: 'Ransomware hits the domain', part: 'locked' },
+};
+
 export const commonOf = (applicable: readonly FaultForm[]): FaultForm[] =>
   Object.keys(PICTURED)
     .flatMap((kind) => applicable.filter(({ fault }) => fault === kind))
     .slice(0, PLACES);
 
 export const FAULT_TABS = [
+  'Disasters',
   'Hosts',
   'Virtual machines',
   'Storage',
@@ -51,6 +61,7 @@ export const targetKindOf = ({ fields }: ActionForm): string | null =>
   fields.length > 0 ? kindIn(fields[0]) : null;
 
 export const tabOf = (form: FaultForm): (typeof FAULT_TABS)[number] => {
+  if (form.fault in DISASTERS) return 'Disasters';
   const kind = targetKindOf(form);
   if (kind === 'cluster') return 'Cluster';
   if (kind === 'vm') return 'Virtual machines';
@@ -68,6 +79,9 @@ const PLURALS: Record<string, string | undefined> = {
 /** Returns the objects that a fault needs and the datacenter lacks. The engine's exact answer takes a moment. */
 export const missingObjectsOf = (tables: Tables, form: FaultForm): string | undefined => {
   const arrays = [...tables.arrays.values()];
+  if (form.fault === 'datacenterDestroyed' && tables.sites.size > 0)
+    return 'single room: destroy one of its sites';
+  if (form.fault === 'arrayDestroyed') return arrays.length > 0 ? undefined : 'storage';
   if (form.fault in POOL_FAULTS) return arrays.some(({ pool }) => pool) ? undefined : 'storage pool';
   if (targetKindOf(form) === 'array') return arrays.some(({ pool }) => !pool) ? undefined : 'array';
   const kind = kindsOf(form).find((it) => tables[kindOfId(it)!].size === 0);

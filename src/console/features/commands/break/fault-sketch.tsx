@@ -10,7 +10,11 @@ export type SketchedPart =
   | 'guest'
   | 'path'
   | 'cable'
-  | 'drive';
+  | 'drive'
+  | 'ruinedArray'
+  | 'ruinedSite'
+  | 'ruins'
+  | 'locked';
 
 const HOSTS = [6, 58, 110, 162];
 const MACHINES = [
@@ -19,7 +23,13 @@ const MACHINES = [
   [8, 48],
   [22, 48],
 ];
-const DEAD: Partial<Record<SketchedPart, number[]>> = { host: [1], site: [0, 1], all: [0, 1, 2, 3] };
+const DEAD: Partial<Record<SketchedPart, number[]>> = {
+  host: [1],
+  site: [0, 1],
+  all: [0, 1, 2, 3],
+  locked: [0, 1, 2, 3],
+};
+const RUINED: Partial<Record<SketchedPart, number[]>> = { ruinedSite: [0, 1], ruins: [0, 1, 2, 3] };
 /** The center of the mark on a part that is too small to turn red. */
 const MARKS: Partial<Record<SketchedPart, [x: number, y: number]>> = {
   guest: [90, 34],
@@ -37,11 +47,25 @@ function Cross({ x, y, size }: { x: number; y: number; size: number }) {
   );
 }
 
+/** A dark stump inside the dotted outline of what stood there. */
+function Ruin({ x, y, width, height }: Record<'x' | 'y' | 'width' | 'height', number>) {
+  const teeth = Array.from({ length: Math.round(width / 10) + 1 }, (_, i) => i);
+  const edge = teeth.map((i) => `${x + (i * width) / (teeth.length - 1)} ${y + height / 2 - (i % 2) * 5}`);
+  return (
+    <>
+      <rect className="outline" {...{ x, y, width, height }} rx="3" />
+      <path className="ruin" d={`M${x} ${y + height}L${edge.join(' ')}V${y + height}z`} />
+    </>
+  );
+}
+
 function Host({ place, part }: { place: number; part: SketchedPart }) {
   const x = HOSTS[place];
+  if (RUINED[part]?.includes(place)) return <Ruin x={x} y={26} width={40} height={40} />;
   const isDead = DEAD[part]?.includes(place);
-  const isHit = part === 'switch' || part === 'array';
-  const isCut = isDead || part === 'array';
+  const lacksArray = part === 'array' || part === 'ruinedArray';
+  const isHit = part === 'switch' || lacksArray;
+  const isCut = isDead || lacksArray;
   return (
     <>
       <path className={isCut ? 'cut' : undefined} d={`M${x + 11} 66v32`} />
@@ -50,7 +74,9 @@ function Host({ place, part }: { place: number; part: SketchedPart }) {
         d={`M${x + 29} 66v32`}
       />
       <rect className={isDead ? 'cause' : undefined} x={x} y="26" width="40" height="40" rx="5" />
-      {isDead ? (
+      {part === 'locked' ? (
+        <path className="cross" d={`M${x + 12} 45h16v11h-16zm4 0v-5a4 4 0 0 1 8 0v5`} />
+      ) : isDead ? (
         <Cross x={x + 20} y={46} size={14} />
       ) : (
         MACHINES.map(([left, y]) => (
@@ -75,7 +101,10 @@ function Storage({ part }: { part: SketchedPart }) {
   );
   if (part === 'drive') return HOSTS.map((x) => bar(x, 40, false));
   if (part === 'site') return [bar(6, 92, true), bar(110, 92, false)];
-  return bar(6, 196, part === 'array' || part === 'all');
+  if (part === 'ruinedSite')
+    return [<Ruin key="ruin" x={6} y={96} width={92} height={16} />, bar(110, 92, false)];
+  if (part === 'ruinedArray' || part === 'ruins') return <Ruin x={6} y={96} width={196} height={16} />;
+  return bar(6, 196, part === 'array' || part === 'all' || part === 'locked');
 }
 
 export function FaultSketch({ part }: { part: SketchedPart }) {

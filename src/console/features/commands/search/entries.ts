@@ -13,6 +13,7 @@ import { vocabularyOf } from '../vocabulary.ts';
 import { splitWords, type SearchTerms } from './matching.ts';
 import { ALL_KINDS, OBJECT_KINDS } from './objects.ts';
 import { WINDOW_SYNONYMS } from './window-synonyms.ts';
+import { isDisaster } from '../../../../simulation/domain/faults/disaster-faults.ts';
 
 /** A form, with the fields that the search has filled in. */
 export type PrefilledForm = { form: ActionForm; values: FormValues };
@@ -78,25 +79,27 @@ const windowEntries = (actions: readonly Action[], path: readonly Action[] = [])
 
 /** Returns an entry that heals each active fault, such as "Restore power: HVNODE02". */
 const repairEntries = (tables: Tables, form: ActionForm): SearchEntry[] =>
-  [...tables.faults.values()].map(({ id, fault }) => {
-    const { label, heal } = FAULT_CATALOGUE[fault.kind];
-    const subject = faultSubject(fault, nameOfIn(tables));
-    const title = `${heal}: ${subject}`;
-    return {
-      id,
-      icon: 'heart',
-      title,
-      summary: label,
-      group: 'Active faults',
-      note: 'Active fault',
-      target: { form, values: { [fieldKeyOf(form.fields[0])]: id } },
-      terms: {
-        names: namesOf(title, `${heal},${vocabularyOf(form).synonyms}`),
-        context: splitWords(subject),
-        description: splitWords(`${label} ${id}`),
-      },
-    };
-  });
+  [...tables.faults.values()]
+    .filter(({ fault }) => !isDisaster(fault))
+    .map(({ id, fault }) => {
+      const { label, heal } = FAULT_CATALOGUE[fault.kind];
+      const subject = faultSubject(fault, nameOfIn(tables));
+      const title = `${heal}: ${subject}`;
+      return {
+        id,
+        icon: 'heart',
+        title,
+        summary: label,
+        group: 'Active faults',
+        note: 'Active fault',
+        target: { form, values: { [fieldKeyOf(form.fields[0])]: id } },
+        terms: {
+          names: namesOf(title, `${heal},${vocabularyOf(form).synonyms}`),
+          context: splitWords(subject),
+          description: splitWords(`${label} ${id}`),
+        },
+      };
+    });
 
 /** A generic entry for users who just want to move a virtual machine. Its dialog proposes live migration where possible. */
 const anyMigration = (quick: ActionForm): ActionForm => ({

@@ -20,6 +20,7 @@ import type { ViewProps } from '../../../ui/layout/view-props.ts';
 import { isUnfinished } from '../../../../simulation/domain/hosts/bare.ts';
 import { nextVersion } from '../../../../simulation/domain/versions/rolling-upgrade.ts';
 import { DEFAULT_OS } from '../../../../simulation/domain/versions/cluster-os.ts';
+import { recoveryActionsOf } from '../../../view-models/disaster/recovery-entries.ts';
 
 export type HostActionCallbacks = Pick<ViewProps, 'goTo'> & {
   onPause: (host: HostId) => void;
@@ -154,6 +155,8 @@ export const hostActions = (host: HostRow, context: Context): Action[] => {
     ...entry('kill', null, () => onKill(id)),
     asks: faultOfferText({ kind: 'nodePowerLoss', host: id }),
   };
+  const cutOrHeal = isCut ? { ...entry('heal', null, () => onHeal(id)), id: 'kill' } : kill;
+  const recovery = recoveryActionsOf(state.tables, order, readOnly);
   const record = state.tables.hosts.get(id);
   const setUp: Action = {
     id: 'setUp',
@@ -194,7 +197,7 @@ export const hostActions = (host: HostRow, context: Context): Action[] => {
         form('remove', 'removeHost'),
       ],
     },
-    ...outsideDrills<Action>(state, isCut ? { ...entry('heal', null, () => onHeal(id)), id: 'kill' } : kill, {
+    ...outsideDrills<Action>(state, ...(host.damage ? recovery : [cutOrHeal]), {
       id: 'inject',
       label: 'Inject a fault…',
       icon: 'bolt',

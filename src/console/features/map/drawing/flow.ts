@@ -10,6 +10,7 @@ import type { MoveAnimation } from '../trips.ts';
 import type { Drawn } from './drawn.ts';
 import type { DrawnHost } from './hosts.ts';
 import { transfersIn } from './memory.ts';
+import { restoreMarksOf } from './restores.ts';
 
 const machinesIn = ({ box, seats }: DrawnHost): PlacedMachine[] =>
   [...seats.filter(({ isSquare }) => isSquare), ...seats.filter(({ isSquare }) => !isSquare)].flatMap(
@@ -31,6 +32,7 @@ export const flowMarksOf = (drawn: Drawn, flow: Flow | null, tiles: readonly str
     ...(flow ? [workMarks(flow, tiles, flowPlacesOf(layout, hosts.flatMap(machinesIn)))] : []),
     ...(flow ? [{ signs: heartbeatSigns(flow.beats, layout) }] : []),
     ...transfersIn(drawn).map((placed) => memoryMarks(placed, layout)),
+    ...restoreMarksOf(drawn),
   ]);
 };
 

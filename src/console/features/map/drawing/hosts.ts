@@ -42,6 +42,8 @@ export type HostContext = RowContext & {
 const LINE = 16;
 const NOTE_GAP = 2;
 const GAUGE = 14;
+/** The stump of a destroyed host has its name and state. It takes at most this share of the host's height. */
+export const STUMP = { min: 42, share: 0.55, above: 6 };
 
 /** Returns the notes of a host, the most important first. */
 const notesOf = (row: NodeRow, clock: ClockText): HostNote[] => {
@@ -88,7 +90,11 @@ const turnOf = (tile: TileRow | OutlineRow, { look }: NodeRow): number => {
 const machineOf = (tile: TileRow | OutlineRow, row: NodeRow, { w }: Box, context: HostContext): Machine => {
   const { awaited, piled, selected } = context;
   const isAwaited =
-    tile.kind === 'tile' && (awaited.includes(tile.id) || tile.transfer !== null || tile.id === selected);
+    tile.kind === 'tile' &&
+    (awaited.includes(tile.id) ||
+      tile.transfer !== null ||
+      tile.look.store !== undefined ||
+      tile.id === selected);
   if (!isAwaited || hasNews(tile, row)) return { tile, isAwaited, hasNews: hasNews(tile, row) };
   const input = { tile, isAwaited, hasNews: false, hasPile: piled.includes(tile.id), sharers: 0 };
   const { isWhole, title } = rowTextsOf(input, { w, h: 0 }, context);
@@ -106,15 +112,21 @@ const withTexts = (seat: Seat<Machine>, context: HostContext): MachineSeat => {
   };
 };
 
+/** The machines of a destroyed host stand above its stump. */
+const aboveStump = (box: HostBox): HostBox => ({
+  ...box,
+  body: { ...box.body, y: box.y + STUMP.above, h: Math.max(0, box.h - STUMP.above - STUMP.min) },
+});
+
 export const drawHost = (row: NodeRow, box: HostBox, context: HostContext): DrawnHost => {
   const { seating, measure, clock } = context;
-  const { body } = box;
+  const { body } = row.look.isRuin ? aboveStump(box) : box;
   const occupants = row.tiles
     .toSorted((a, b) => turnOf(a, row) - turnOf(b, row))
     .map((tile) => machineOf(tile, row, body, context));
-  const all = notesOf(row, clock);
+  const all = row.look.isRuin ? [] : notesOf(row, clock);
   const heights = all.map((note) => heightOf(note, body.w, measure));
-  const gauge = row.heartbeats || row.countdown ? GAUGE : 0;
+  const gauge = !row.look.isRuin && (row.heartbeats || row.countdown) ? GAUGE : 0;
   // The first note and the gauge have priority over names, as long as every machine keeps a full square or its row.
   const minimum =
     Math.ceil(

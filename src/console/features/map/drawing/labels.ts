@@ -3,7 +3,7 @@ import type { Box, Span } from '../../../view-models/layout/geometry.ts';
 import { pack } from '../../../view-models/layout/pack.ts';
 import { TARGET } from '../../../view-models/layout/structure.ts';
 import type { PicturePart } from '../../../view-models/picture/part-state.ts';
-import { SITE_LOST } from '../../../view-models/picture/sites.ts';
+import { SITE_DESTROYED, SITE_LOST } from '../../../view-models/picture/sites.ts';
 import type { MapScene } from '../scene.ts';
 
 export type Label = {
@@ -25,7 +25,8 @@ const BESIDE_TEXT = 35;
 export const partTextsOf = ({ kind, name, word, state, isNamed }: PicturePart): string[] => {
   if (state === 'fine') return [name];
   if (isNamed) return [word, name];
-  if (kind === 'site' && word === SITE_LOST) return [`${name} is lost`, name];
+  if (kind === 'site' && word === SITE_LOST) return [`${name} has no power`, name];
+  if (kind === 'site' && word === SITE_DESTROYED) return [`${name} is destroyed`, name];
   return [kind === 'switch' && state === 'failed' ? `${name} failed` : `${name}: ${word}`, name];
 };
 

@@ -61,6 +61,7 @@ const labelsOf = (
   { scene, layout, disks, notes }: StorageContext,
 ): Label[] => {
   const { id, name, state, controllers, copy } = array;
+  if (array.isRuin) return [partLabelOf(array, { keepsName: true })];
   const hasControllers = id === scene.selected || controllers.some((one) => isShown(one, scene));
   // A failed controller has its own label.
   const isExplained = state !== 'failed' && controllers.some((one) => one.state !== 'fine');
@@ -106,7 +107,7 @@ export const drawArray = (box: ArrayBox, context: StorageContext): DrawnArray =>
   return {
     box,
     array,
-    disks: box.disks ? placeDisks(box.disks, own, layout) : [],
+    disks: box.disks && !array.isRuin ? placeDisks(box.disks, own, layout) : [],
     labels: placeLabels(labelsOf(array, box, context), box.label, free, scene),
   };
 };

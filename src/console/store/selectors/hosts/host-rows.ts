@@ -17,12 +17,15 @@ import { shownState } from '../clusters/node-state.ts';
 import { storagePaths } from '../storage/storage-paths.ts';
 import { updateStageOf } from './updating.ts';
 
+export const DAMAGE_LABELS = { destroyed: 'Destroyed', attacked: 'Encrypted' } as const;
+
 export type HostRow = {
   id: HostId;
   name: string;
   status: HostStatus;
   power: Host['power']['kind'];
   powerWord: string;
+  damage: Host['damage'];
   node: NodeState | null;
   /** Whether the host is entering maintenance mode or is in it. */
   maintenance: 'starting' | 'on' | null;
@@ -60,7 +63,8 @@ const createRow = (host: Host, context: RowContext): HostRow => {
     name: host.name,
     status: hostStatus(host, context),
     power: host.power.kind,
-    powerWord: powerLabel(host.power),
+    powerWord: host.damage ? DAMAGE_LABELS[host.damage].toLowerCase() : powerLabel(host.power),
+    damage: host.damage,
     maintenance: maintenanceOf(host),
     evacuating: host.evacuation !== null,
     cluster: host.cluster,

@@ -2,6 +2,7 @@ import type { StorageArray } from '../../../../simulation/domain/records/hardwar
 
 /** Why no LUN of an array is available, as the end of a sentence that begins with its name; null if it works. */
 export const arrayFailure = (array: StorageArray): string | null => {
+  if (array.damage) return array.damage === 'destroyed' ? 'is destroyed' : 'is encrypted';
   if (array.down) return 'is not responding';
   if (array.dataLost) return 'has lost its data because too many disks failed';
   return array.controllersOut.length === array.controllers ? 'has no working controller' : null;

@@ -1,0 +1,45 @@
+/** The rows of the Backups view. */
+import { pointsOf } from '../../../simulation/domain/backup/points.ts';
+import { PROTECTION_LABELS, type BackupStore } from '../../../simulation/domain/backup/stores.ts';
+import { machinesText } from '../../../simulation/domain/diagnosis/wording.ts';
+import type { SimMs } from '../../../simulation/domain/units.ts';
+import { momentText } from '../../store/clock.ts';
+import type { DatacenterState } from '../../store/datacenter-store.ts';
+import { stableRows } from '../../store/memo/stable-rows.ts';
+import { nameOfIn } from '../../store/name-of.ts';
+import { storeClockOf, storeHealth, type StoreHealth } from '../../store/selectors/storage/store-health.ts';
+import { placeText, scheduleText } from '../../view-models/disaster/store-text.ts';
+
+export type StoreRow = Pick<BackupStore, 'id' | 'name' | 'assumed' | 'keep' | 'restoreMBs' | 'lastTested'> &
+  Record<'place' | 'protection' | 'schedule' | 'machines' | 'newest' | 'oldest', string> & {
+    health: StoreHealth;
+    /** Newest first. */
+    points: SimMs[];
+  };
+
+const rowOf = (store: BackupStore, state: DatacenterState): StoreRow => {
+  const { id, name, assumed, keep, restoreMBs, lastTested, machines } = store;
+  const points = pointsOf(store, storeClockOf(state));
+  const timeOf = (at: SimMs | undefined) =>
+    at === undefined ? 'None' : momentText(state.datacenter!.startsAt, at, state.at);
+  return {
+    id,
+    name,
+    assumed,
+    keep,
+    restoreMBs,
+    lastTested,
+    points,
+    health: storeHealth(store, state),
+    place: placeText(store, state.tables),
+    protection: PROTECTION_LABELS[store.protection],
+    schedule: scheduleText(store),
+    machines: machines ? machinesText(machines, { nameOf: nameOfIn(state.tables) }) : 'All',
+    newest: timeOf(points.at(0)),
+    oldest: timeOf(points.at(-1)),
+  };
+};
+
+export const storeRows = stableRows((state) =>
+  [...state.tables.stores.values()].map((it) => rowOf(it, state)),
+);

@@ -1,0 +1,33 @@
+/** The state of a backup store, for the picture, the tree and the Backups view. */
+import { eachPoint } from '../../../../simulation/domain/backup/points.ts';
+import type { BackupStore } from '../../../../simulation/domain/backup/stores.ts';
+import type { DatacenterState } from '../../datacenter-store.ts';
+
+export type StoreHealth = { status: 'ok' | 'warning' | 'error' | 'busy'; says: string };
+
+export const storeClockOf = ({ datacenter, at }: Pick<DatacenterState, 'datacenter' | 'at'>) => ({
+  startsAt: datacenter!.startsAt,
+  now: at,
+});
+
+export const storeIconOf = ({ protection, outside }: BackupStore): 'tape' | 'cloud' | 'store' =>
+  protection === 'offline' ? 'tape' : outside ? 'cloud' : 'store';
+
+/** Returns the running restores from a store, each job with its queue. */
+export const queuesAt = (id: BackupStore['id'], { tables }: Pick<DatacenterState, 'tables'>) =>
+  [...tables.jobs.values()].flatMap(({ queue, state }) =>
+    state === 'running' && queue?.store === id ? queue : [],
+  );
+
+export const storeHealth = (store: BackupStore, state: DatacenterState): StoreHealth => {
+  const { id, damage, lost, site } = store;
+  if (damage) return { status: 'error', says: 'Backups destroyed' };
+  if (queuesAt(id, state).some(({ running }) => running.length > 0))
+    return { status: 'busy', says: 'Restoring' };
+  const loss = lost.at(-1);
+  if (loss && eachPoint(store, storeClockOf(state)).next().done)
+    return { status: 'error', says: loss.by === 'attack' ? 'Backups deleted' : 'Empty' };
+  return site && state.tables.sites.get(site)?.down
+    ? { status: 'warning', says: 'No power' }
+    : { status: 'ok', says: 'OK' };
+};

@@ -1,0 +1,180 @@
+/** The times are those of the wholesaler's worked example in docs/disasters.md. */
+import { describe, expect, it } from 'vitest';
+import type { Fault } from '../../../simulation/domain/faults.ts';
+import type { Film } from '../../../simulation/domain/film/film.ts';
+import { paceOf } from '../../../simulation/domain/film/pace.ts';
+import { DAY, HOUR, MINUTE, SECOND } from '../../../simulation/domain/units.ts';
+import { sumOf } from '../../../lib/format/numbers.ts';
+import { nameOfIn } from '../../store/name-of.ts';
+import { cardOf } from '../picture/card.ts';
+import { hostAppearance } from '../picture/host-rows.ts';
+import { tileAppearance } from '../picture/tile-appearance.ts';
+import { waysOutOf } from '../problems/ways.ts';
+import type { Opened } from '../testing/datacenter.ts';
+import { recovering, struck } from '../testing/disasters.ts';
+import { lastDisasterIn } from './current.ts';
+import { lessonsOf } from './lessons.ts';
+import { disasterLossOf } from './lost-work.ts';
+import { storeCaptionsOf } from './store-text.ts';
+import { copyRowsOf } from './survivors.ts';
+
+const ATTACK: Fault = { kind: 'ransomwareAttack' };
+const FIRE: Fault = { kind: 'siteDestroyed', site: 'site:1' };
+const ARRAY: Fault = { kind: 'arrayDestroyed', array: 'array:1' };
+const CLOUD = { name: 'Cloud', outside: true, protection: 'immutable', keep: 30, restoreMBs: 20 } as const;
+
+const newsOf = (opened: Opened) => {
+  const state = opened.state();
+  const disaster = lastDisasterIn(state)!;
+  return {
+    survived: copyRowsOf(disaster, state).map(({ name, text }) => `${name} ${text}`),
+    lessons: lessonsOf(disaster, state).map(({ title }) => title),
+    loss: disasterLossOf(disaster, state),
+  };
+};
+
+const tileOf = (opened: Opened, name: string) => {
+  const state = opened.state();
+  return tileAppearance(
+    [...state.tables.vms.values()].find((vm) => vm.name === name)!,
+    state,
+  );
+};
+
+/** The parts of the bar that last an hour or more, in whole hours. */
+const hoursOf = ({ ending }: Film) =>
+  ending!.parts.flatMap(({ label, ms }) => (ms >= HOUR ? [[label, Math.round(ms / HOUR)]] : []));
+
+const onScreenMs = (film: Film): number =>
+  sumOf(
+    paceOf(film).map(({ to, speed }, i, legs) => (to - (legs[i - 1]?.to ?? film.from)) / speed),
+    (ms) => ms,
+  );
+
+describe('an attack on the wholesaler', () => {
+  it('given only a NAS, then nothing survived, and no time is told for the machines without a copy', () => {
+    const opened = struck('wholesaler', ATTACK);
+    expect(opened.overviewHeadline()).toMatchObject({
+      sentence: 'Ransomware hit the whole domain, and no service works.',
+      detail: '5 machines can be reinstalled and 9 have no copy.',
+    });
+    expect(newsOf(opened)).toMatchObject({
+      survived: [
+        'NAS was wiped, because it is online',
+        'Replicas of DC1, SQL, ERP and SCAN were encrypted, too',
+        'No copy is left of 9 machines',
+      ],
+      lessons: ['An immutable or offline backup'],
+    });
+    const { film, reach } = recovering(opened);
+    expect(film.outcome).toBe('someStayDown');
+    expect(hoursOf(film)).toEqual([
+      ['Nobody notices', 4],
+      ['Contain the attack', 72],
+      ['Recover the directory', 96],
+      [expect.stringMatching(/^Reinstall /), 96],
+    ]);
+    reach(film.to);
+    const headline = opened.overviewHeadline(film);
+    expect(headline).toMatchObject({
+      tone: 'error',
+      sentence: 'After 11 d 4 h, no service works.',
+      detail: 'No copy of 9 machines survived, so all their work is lost.',
+    });
+    expect(headline.promise).toBeUndefined();
+    expect(tileOf(opened, 'FILE').word).toBe('No copy');
+  });
+
+  it('given a locked cloud store, then its queue is drawn, and only the work since last night is lost', () => {
+    const opened = struck('wholesaler', ATTACK, [CLOUD]);
+    expect(newsOf(opened).survived).toContain('Cloud survived: it is immutable');
+    const { film, reach } = recovering(opened);
+    // FILE is restored from the 99th to the 124th hour.
+    reach(110 * HOUR);
+    const state = opened.state();
+    expect(tileOf(opened, 'FILE')).toMatchObject({ word: 'Restoring', store: 'store:2' });
+    expect(tileOf(opened, 'MON')).toMatchObject({ word: 'Queued', isAway: true });
+    expect(storeCaptionsOf(state.tables.stores.get('store:2')!, state)[0]).toBe(
+      'Restoring FILE at 72 GB an hour, 8 waiting',
+    );
+    expect(opened.overviewHeadline(film).sentence).toBe('4 d 14 h after the attack, 2 of 3 services work.');
+    reach(film.to);
+    // The domain controller went back six days, which is nobody's work.
+    expect(opened.overviewHeadline(film).detail).toContain('up to 10 h 30 min of saved work was lost');
+    expect(newsOf(opened).loss).toEqual({ all: [], maxMs: 10.5 * HOUR + 10 * SECOND });
+  });
+});
+
+describe('a fire at the wholesaler', () => {
+  it('given the fire, then a stump offers new hardware and no power, and the plan is the only way', () => {
+    const opened = struck('wholesaler', FIRE);
+    const state = opened.state();
+    expect(hostAppearance(state.tables.hosts.get('host:1')!, state, state.at)).toMatchObject({
+      word: 'Destroyed',
+      isRuin: true,
+    });
+    for (const id of ['host:1', 'array:1', 'store:1'])
+      expect(cardOf(state.tables, id)!.entries.map(({ label }) => label)).toEqual(['Order new hardware']);
+    expect(['SQL', 'RDS1', 'FILE'].map((name) => tileOf(opened, name).word)).toEqual([
+      'Replica',
+      'Reinstall',
+      'No copy',
+    ]);
+    expect(waysOutOf(recovering(opened).way, nameOfIn(state.tables))).toMatchObject([
+      { label: 'Start the recovery…', isMain: true },
+    ]);
+  });
+
+  it('given the plan, then the failovers get a scene, and the bar shows the wait for hardware', () => {
+    const opened = struck('wholesaler', FIRE);
+    const { film, reach } = recovering(opened);
+    expect(film.scenes[0].to).toBeLessThan(15 * MINUTE);
+    expect(hoursOf(film)).toEqual([
+      ['Wait for new hardware', 240],
+      [expect.stringMatching(/^Reinstall /), 96],
+    ]);
+    reach(5 * DAY);
+    expect(opened.overviewHeadline(film).detail).toBe(
+      'New hardware arrives in 5 d, and 6 machines have no copy.',
+    );
+    reach(film.to);
+    expect(opened.overviewHeadline(film).sentence).toBe(
+      'After 14 d, 2 of 3 services work, and Files stays down.',
+    );
+    expect(newsOf(opened).lessons).toEqual(['A backup outside Server room', 'More replicas in another site']);
+    expect(opened.advice('vm:8')).toEqual([
+      'Keep a replica or a backup of each virtual machine outside its site.',
+    ]);
+  });
+});
+
+describe('the film of a recovery', () => {
+  it.each([
+    ['wholesaler', ATTACK, CLOUD],
+    ['wholesaler', FIRE, CLOUD],
+    ['wholesaler', ARRAY, CLOUD],
+    // At 1 MB/s, the restores take six weeks.
+    ['wholesaler', ATTACK, { ...CLOUD, restoreMBs: 1 }],
+    ['reference', { kind: 'datacenterDestroyed' }, CLOUD],
+  ] as const)(
+    'given %s and %j, then it takes at most 30 s, and its ending comes true and stays',
+    (name, fault, store) => {
+      const opened = struck(name, fault, [store]);
+      const { film, reach } = recovering(opened);
+      expect(onScreenMs(film)).toBeLessThanOrEqual(30 * SECOND);
+      expect(film.scenes.map(({ from }) => from)).toEqual([
+        film.from,
+        ...film.scenes.slice(0, -1).map(({ to }) => to),
+      ]);
+      const { at, ms, parts } = film.ending!;
+      expect(sumOf(parts, (it) => it.ms)).toBe(ms);
+      reach(at - SECOND);
+      expect(opened.overviewHeadline(film).ending).toBeUndefined();
+      reach(film.to);
+      expect(opened.overviewHeadline(film)).toMatchObject({
+        sentence: expect.stringMatching(/^Everyone works again after \d+ d/),
+        ending: { ms },
+      });
+    },
+  );
+});

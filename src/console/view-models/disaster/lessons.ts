@@ -1,0 +1,73 @@
+/** What would have helped against a disaster. It follows from what was lost and waited for, and promises no times. */
+import type { ActionArgs } from '../../../simulation/domain/actions.ts';
+import { covers } from '../../../simulation/domain/backup/stores.ts';
+import { machinesText } from '../../../simulation/domain/diagnosis/wording.ts';
+import type { DatacenterState } from '../../store/datacenter-store.ts';
+import { nameOfIn } from '../../store/name-of.ts';
+import { restoredVms } from '../headline/lost-work.ts';
+import { lostMachinesIn, withoutCopyIn } from './current.ts';
+import { hourlyText } from './store-text.ts';
+import type { Disaster } from '../../../simulation/domain/backup/disaster.ts';
+
+/** `store` is the backup store that the lesson proposes. */
+export type DisasterLesson = { title: string; text: string; store?: ActionArgs['addBackupStore'] };
+
+/** A line of 200 Mbit/s carries 20 MB/s, and cloud stores usually lock a backup for 30 days. */
+const LOCKED_CLOUD = {
+  name: 'Locked cloud',
+  outside: true,
+  protection: 'immutable',
+  keep: 30,
+  restoreMBs: 20,
+} as const;
+
+const ofLostData = ({ fault }: Disaster, state: DatacenterState): DisasterLesson[] => {
+  const lost = withoutCopyIn(state);
+  if (lost.length === 0) return [];
+  const nameOf = nameOfIn(state.tables);
+  const stores = [...state.tables.stores.values()];
+  const store = LOCKED_CLOUD;
+  if (!stores.some((it) => lost.some((vm) => covers(it, vm))))
+    return [{ title: 'A backup', text: `No backup included ${machinesText(lost, { nameOf })}.`, store }];
+  if (fault.kind === 'ransomwareAttack')
+    return [{ title: 'An immutable or offline backup', text: 'Attackers cannot delete it.', store }];
+  return [
+    {
+      title: `A backup outside ${'site' in fault ? nameOf(fault.site) : 'the building'}`,
+      text: 'The same fire cannot reach it.',
+      store,
+    },
+  ];
+};
+
+const ofHardware = ({ at, fault }: Disaster, state: DatacenterState): DisasterLesson[] => {
+  const order = [...state.tables.jobs.values()].find(
+    (it) => it.kind === 'replaceHardware' && it.startedAt >= at,
+  );
+  const hasWaited =
+    lostMachinesIn(state).some(({ blocker }) => blocker.step === 'hardware') ||
+    restoredVms(state).some(({ lastRestore }) => (lastRestore?.at ?? -1) >= (order?.endedAt ?? Infinity));
+  const title =
+    fault.kind !== 'arrayDestroyed' ? 'More replicas in another site' : 'More replicas on other storage';
+  return hasWaited ? [{ title, text: 'They start in minutes, without new hardware.' }] : [];
+};
+
+const ofRestores = ({ at }: Disaster, { tables }: DatacenterState): DisasterLesson[] => {
+  const id = [...tables.jobs.values()].find((it) => it.kind === 'restoreMachines' && it.startedAt >= at)
+    ?.queue?.store;
+  const store = id && tables.stores.get(id);
+  return store
+    ? [
+        {
+          title: 'A faster restore',
+          text: `${store.name} restores one machine at a time, at up to ${hourlyText(store.restoreMBs)}.`,
+        },
+      ]
+    : [];
+};
+
+const MAX_LESSONS = 2;
+
+/** Lost data comes before lost time. */
+export const lessonsOf = (disaster: Disaster, state: DatacenterState): DisasterLesson[] =>
+  [ofLostData, ofHardware, ofRestores].flatMap((of) => of(disaster, state)).slice(0, MAX_LESSONS);

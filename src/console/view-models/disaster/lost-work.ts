@@ -1,0 +1,29 @@
+/** The saved work that a disaster has cost, or will cost when its machines are back. */
+import { appHoldsWork, type Disaster } from '../../../simulation/domain/backup/disaster.ts';
+import type { VmId } from '../../../simulation/domain/ids.ts';
+import type { SimMs } from '../../../simulation/domain/units.ts';
+import type { DatacenterState } from '../../store/datacenter-store.ts';
+import { restoredVms } from '../headline/lost-work.ts';
+import { lostMachinesIn, withoutCopyIn } from './current.ts';
+
+/** `all`: the machines of which no copy survived. `maxMs`: the most that any other loses; null if none is known yet. */
+export type DisasterLoss = { all: VmId[]; maxMs: SimMs | null };
+
+export const disasterLossOf = ({ at }: Disaster, state: DatacenterState): DisasterLoss => {
+  const { vms, sites } = state.tables;
+  const pending = lostMachinesIn(state).flatMap(({ vms: ids, blocker: { pointAt } }) =>
+    ids.flatMap((id) => {
+      const { app, loss } = vms.get(id)!;
+      return pointAt !== null && appHoldsWork(app) ? Math.max(0, (loss?.at ?? at) - pointAt) : [];
+    }),
+  );
+  const past = restoredVms(state)
+    .filter(({ app }) => appHoldsWork(app))
+    .flatMap(({ lastRestore, replica }) => [lastRestore, replica?.lastFailover])
+    .flatMap((it) => (it && it.at >= at ? it.workLostMs : []));
+  const ofSites = [...sites.values()].flatMap(({ failover }) =>
+    failover && failover.startedAt >= at ? (failover.workLostMs ?? []) : [],
+  );
+  const each = [...pending, ...past, ...ofSites];
+  return { all: withoutCopyIn(state), maxMs: each.length > 0 ? each.reduce((a, b) => Math.max(a, b)) : null };
+};

@@ -1,0 +1,42 @@
+/** The words for a backup store's settings and contents. */
+import { eachPoint } from '../../../simulation/domain/backup/points.ts';
+import { PROTECTION_LABELS, type BackupStore } from '../../../simulation/domain/backup/stores.ts';
+import { namesOf } from '../../../simulation/domain/diagnosis/wording.ts';
+import { HOUR } from '../../../simulation/domain/units.ts';
+import { formatCount, formatDuration, formatQuantity } from '../../../lib/format/format.ts';
+import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';
+import { nameOfIn } from '../../store/name-of.ts';
+import { queuesAt, storeClockOf, storeHealth } from '../../store/selectors/storage/store-health.ts';
+
+export const placeText = ({ outside, site }: BackupStore, { sites }: Pick<Tables, 'sites'>): string =>
+  outside ? 'Outside' : ((site && sites.get(site)?.name) ?? 'In the server room');
+
+export const scheduleText = ({ everyHours, firstAt }: BackupStore): string =>
+  everyHours === 24 ? `Daily at ${firstAt}` : `Every ${formatDuration(everyHours * HOUR)}`;
+
+/** A restore takes hours, so its rate is easier to judge by the hour than by the second. */
+export const hourlyText = (MBs: number): string => `${formatCount(Math.round(MBs * 3.6))} GB an hour`;
+
+const restoreTexts = (store: BackupStore, state: DatacenterState): string[] => {
+  const queues = queuesAt(store.id, state);
+  const running = queues.flatMap((it) => it.running);
+  const work = state.tables.vms.get(running[0])?.loss?.rebuild?.work;
+  if (work?.stage !== 'copying') return [];
+  const doing = `Restoring ${namesOf(running, { nameOf: nameOfIn(state.tables) })}`;
+  const count = queues.flatMap((it) => it.waiting).length;
+  const waiting = count > 0 ? `, ${formatCount(count)} waiting` : '';
+  const rate = hourlyText((1_000 * work.megabytes) / (work.until - work.since));
+  return [`${doing} at ${rate}${waiting}`, doing + waiting, doing];
+};
+
+/** Returns what stands beside the name of a store, the longest form first. */
+export const storeCaptionsOf = (store: BackupStore, state: DatacenterState): string[] => {
+  const { status, says } = storeHealth(store, state);
+  const restores = status === 'busy' ? restoreTexts(store, state) : [];
+  if (restores.length > 0) return restores;
+  if (status !== 'ok' && status !== 'busy') return [says];
+  const count = formatQuantity(eachPoint(store, storeClockOf(state)).toArray().length, 'backup');
+  const kind = `${count}, ${PROTECTION_LABELS[store.protection].toLowerCase()}`;
+  const place = store.outside ? ', off-site' : '';
+  return store.assumed ? [`Assumed: ${kind}${place}`, 'Assumed'] : [kind + place, kind, count];
+};

@@ -57,7 +57,7 @@ export const LAYERS: Record<string, Layer> = {
   timeline: { paths: ['simulation/replay/timeline'], imports: ['play', 'engine', 'protocol', 'domain'] },
   files: {
     paths: ['simulation/replay/files'],
-    imports: ['pool', 'timeline', 'setup', 'scenario', 'engine', 'protocol', 'domain'],
+    imports: ['pool', 'tables', 'timeline', 'setup', 'scenario', 'engine', 'protocol', 'domain'],
     packages: ['idb'],
   },
   'what-if': { paths: ['simulation/what-if'], imports: ['pool', ...PLAYING] },

@@ -1,5 +1,6 @@
 /** The menu of what is rarely needed: commands for rows, all columns, spreadsheet files and the JSON. */
 import { useStore } from 'zustand';
+import { askFiles } from '../../../simulation/replay/files/client.ts';
 import { problemText } from '../../../lib/tables/sheet.ts';
 import type { Action } from '../../ui/menus/action.ts';
 import { MenuButton } from '../../ui/menus/menu.tsx';
@@ -21,7 +22,9 @@ export const endOf = (view: SheetView) =>
   pasteTargetOf(view, { row: view.rows.length, column: view.columns[0].id });
 
 const readFile = async (editor: Editor, view: SheetView, file: File): Promise<void> => {
-  const book = await (await import('../../../lib/tables/read-book.ts')).readBook(file);
+  const book = await askFiles('book', [file]).catch((error: unknown) => ({
+    problem: { reason: (error as Error).message, next: '' },
+  }));
   if ('problem' in book) editor.setState({ note: `${file.name} was not read. ${problemText(book.problem)}` });
   else pasteInto(editor, view.table, book, endOf(view));
 };

@@ -83,6 +83,8 @@ export const fileTasks = {
   write: (scenario: Scenario, past: Saved) => writeBytes(savedFile(scenario, past)),
   /** Returns the setup of a datacenter that was saved with its state, or null if it cannot be read. */
   setup: setupIn,
+  /** Reads a workbook or a delimited text. */
+  book: async (bytes: Blob) => (await import('../../../lib/tables/read-book.ts')).readBook(bytes),
   /** Converts a datacenter to each of these versions. */
   move: (scenario: Scenario, to: readonly ClusterOs[]) => to.map((os) => move(scenario, os)),
 };

@@ -18,7 +18,14 @@ export const RUN_IN_THE_PAGE = [
 
 /** They save requests. A group takes along all that its module imports, unless an earlier group has it. */
 const GROUPS = [
-  { name: 'simulation', test: /app[\\/]workers[\\/]roles\.ts$/, priority: 2 },
+  { name: 'simulation', test: /app[\\/]workers[\\/]roles\.ts$/, priority: 3 },
+  // Lets the prompt load the domain without the engine.
+  {
+    name: 'domain',
+    test: /src[\\/](lib|simulation[\\/]domain)[\\/](?!parsing|tables)/,
+    minShareCount: 2,
+    priority: 2,
+  },
   { name: 'actions-and-queries', test: /engine[\\/]actions-and-queries\.ts$/, priority: 1 },
 ];
 

@@ -3,6 +3,7 @@ import type { QueryClient } from '@tanstack/react-query';
 import type { Api, StartedApi } from '../../../mocks/browser.ts';
 import type { ApiFetch } from '../../api/client/call.ts';
 import { createQueryClient } from '../../console/api-hooks/client.tsx';
+import { provideWorkerStart } from '../../lib/browser/own-worker.ts';
 import { provideSharedPool } from '../../lib/workers/shared-pool.ts';
 import { connectLink } from '../../simulation/worker/client/link.ts';
 import {
@@ -15,7 +16,7 @@ import type { Frame } from '../../simulation/protocol/frames.ts';
 import { throttleFrames } from '../../console/store/frame-throttle.ts';
 import { lazyFiles, type LazyFiles } from '../../console/datacenters/lazy-files.ts';
 import { hasCarried } from '../../console/sharing/carried.ts';
-import { createWindowPool } from '../workers/window-pool.ts';
+import { createWindowPool, startAs } from '../workers/window-pool.ts';
 import { withFirstAnswers } from './first-answers.ts';
 import { browserEnvironment } from '../../simulation/worker/client/environment.ts';
 import { startWorker } from '../workers/start-worker.ts';
@@ -72,6 +73,7 @@ export const boot = (firstPicture: Promise<void>): Lab => {
   const base = new URL('.', document.baseURI);
   const store = createDatacenterStore();
   provideSharedPool(createWindowPool());
+  provideWorkerStart(startAs);
   // The first datacenter is parsed and validated at build time. It is fetched while the worker starts, and is unused if
   // a datacenter is already stored.
   const loadFirst = () => import('virtual:first-datacenter');

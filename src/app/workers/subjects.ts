@@ -26,3 +26,7 @@ export const ADDITIONS: WorkerAdditions = {
   loadRepair: async () => (await import('../../plan/years/worker/at-rest.ts')).repairedForm,
   loadDrills: () => import('../../learn/worker/drill/controller.ts'),
 };
+
+/** Resolves to the handler of the page's messages to the prompt. */
+export const loadPrompt = async () =>
+  (await import('../../powershell/worker/serve.ts')).serveShell((message) => postMessage(message));

@@ -3,8 +3,11 @@ import { wrap } from 'comlink';
 import { Pool, type StartWorker } from '../../lib/workers/pool.ts';
 import { NOT_LOADED, type Service } from '../../lib/workers/service.ts';
 
+export const startAs = (role: string): Worker =>
+  new Worker(new URL('./engine.worker.ts', import.meta.url), { type: 'module', name: role });
+
 const start: StartWorker = (onLost) => {
-  const worker = new Worker(new URL('./engine.worker.ts', import.meta.url), { type: 'module', name: 'pool' });
+  const worker = startAs('pool');
   // The event has a message only if the script was loaded.
   worker.onerror = ({ message }) =>
     onLost(new Error(message ? `The calculation stopped unexpectedly (${message}). Try again.` : NOT_LOADED));

@@ -2,6 +2,7 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useClient } from '../../console/api-hooks/client.tsx';
+import { startWorkerAs } from '../../lib/browser/own-worker.ts';
 import type { FromShell } from '../worker/messages.ts';
 import type { DatacenterStore } from '../../console/store/datacenter-store.ts';
 import { useStore } from '../../console/store/hooks.tsx';
@@ -10,9 +11,7 @@ import { gesturesOf } from './gesture.ts';
 import { Prompt, type StartShell } from './prompt.ts';
 
 const startWorker: StartShell = (onMessage, fail) => {
-  const worker = new Worker(new URL('../worker/shell.worker.ts', import.meta.url), {
-    type: 'module',
-  });
+  const worker = startWorkerAs('prompt');
   const listening = new AbortController();
   worker.addEventListener('message', ({ data }: MessageEvent<FromShell>) => onMessage(data), {
     signal: listening.signal,

@@ -1,5 +1,5 @@
-import { vi } from 'vitest';
 import { Drawer } from '../../../powershell/views/drawer.tsx';
+import { provideWorkerStart } from '../../../lib/browser/own-worker.ts';
 import { serveShell } from '../../../powershell/worker/serve.ts';
 import { nothing, type Pane } from './pane.ts';
 
@@ -11,6 +11,6 @@ class ShellInThisThread extends EventTarget {
 }
 
 export const powershell: Pane = () => {
-  vi.stubGlobal('Worker', ShellInThisThread);
+  provideWorkerStart(() => new ShellInThisThread() as unknown as Worker);
   return <Drawer />;
 };

@@ -7,6 +7,7 @@ import { useReplacement } from '../api-hooks/commands.ts';
 import { useOpening, type OpenOther } from '../api-hooks/opening.ts';
 import { savedTextOf } from '../features/setup/draft/problems.ts';
 import type { SetupStart } from '../features/setup/editor.ts';
+import { askFiles } from '../../simulation/replay/files/client.ts';
 import { SetupDialog } from '../features/setup/setup-dialog.tsx';
 import { same } from '../../lib/same.ts';
 import { chooseFile } from './choose-file.ts';
@@ -15,7 +16,7 @@ import type { LazyFiles } from './lazy-files.ts';
 
 type Props = { onImport: () => void; onClose: () => void };
 
-const SHARED = { picture: DRAFT_PICTURE, chooseFile };
+const SHARED = { picture: DRAFT_PICTURE, chooseFile, readBook: (file: Blob) => askFiles('book', [file]) };
 
 const scenarioIn = (text: string): Scenario => {
   const read = parseScenarioText(text);
@@ -37,7 +38,14 @@ export function SetupOfNew({
     problem,
     isPending,
   };
-  return <SetupDialog {...SHARED} {...props} {...{ scenario, saving }} />;
+  return (
+    <SetupDialog
+      readBook={(file) => askFiles('book', [file])}
+      {...SHARED}
+      {...props}
+      {...{ scenario, saving }}
+    />
+  );
 }
 
 type OpenProps = Props & SetupStart & { files: LazyFiles };
@@ -68,5 +76,12 @@ function WithSetup({ setup, files, ...props }: OpenProps & { setup: Promise<Scen
     problem: error?.message ?? null,
     isPending,
   };
-  return <SetupDialog {...SHARED} {...props} {...{ scenario, saving }} />;
+  return (
+    <SetupDialog
+      readBook={(file) => askFiles('book', [file])}
+      {...SHARED}
+      {...props}
+      {...{ scenario, saving }}
+    />
+  );
 }

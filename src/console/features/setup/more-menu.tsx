@@ -1,7 +1,6 @@
 /** The menu of what is rarely needed: commands for rows, all columns, spreadsheet files and the JSON. */
 import { useStore } from 'zustand';
-import { askFiles } from '../../../simulation/replay/files/client.ts';
-import { problemText } from '../../../lib/tables/sheet.ts';
+import { problemText, type Book, type TableProblem } from '../../../lib/tables/sheet.ts';
 import type { Action } from '../../ui/menus/action.ts';
 import { MenuButton } from '../../ui/menus/menu.tsx';
 import { openFile, pasteInto, travel, type Editor } from './editor.ts';
@@ -10,10 +9,13 @@ import { cursorIn, pasteTargetOf, selectedRows, type SheetView } from './sheet/s
 
 type ChooseFile = (take: (file: File) => void, several: boolean, kinds: string) => void;
 
+type ReadBook = (file: Blob) => Promise<Book | { problem: TableProblem }>;
+
 export type MoreProps = {
   editor: Editor;
   view: SheetView;
   chooseFile: ChooseFile;
+  readBook: ReadBook;
   onImport?: (() => void) | undefined;
 };
 
@@ -21,15 +23,15 @@ export type MoreProps = {
 export const endOf = (view: SheetView) =>
   pasteTargetOf(view, { row: view.rows.length, column: view.columns[0].id });
 
-const readFile = async (editor: Editor, view: SheetView, file: File): Promise<void> => {
-  const book = await askFiles('book', [file]).catch((error: unknown) => ({
+const readFile = async (editor: Editor, view: SheetView, file: File, readBook: ReadBook): Promise<void> => {
+  const book = await readBook(file).catch((error: unknown) => ({
     problem: { reason: (error as Error).message, next: '' },
   }));
   if ('problem' in book) editor.setState({ note: `${file.name} was not read. ${problemText(book.problem)}` });
   else pasteInto(editor, view.table, book, endOf(view));
 };
 
-export function MoreMenu({ editor, view, chooseFile, onImport }: MoreProps) {
+export function MoreMenu({ editor, view, chooseFile, readBook, onImport }: MoreProps) {
   const { table } = view;
   const { cursors, showsAll, future, past } = useStore(editor);
   const cursor = cursorIn(view, cursors[table.id]);
@@ -79,7 +81,8 @@ export function MoreMenu({ editor, view, chooseFile, onImport }: MoreProps) {
     table.add && {
       id: 'read',
       label: `Read ${table.title.toLowerCase()} from a spreadsheet…`,
-      run: () => chooseFile((file) => void readFile(editor, view, file), false, '.xlsx,.csv,.tsv,.txt'),
+      run: () =>
+        chooseFile((file) => void readFile(editor, view, file, readBook), false, '.xlsx,.csv,.tsv,.txt'),
     },
     onImport && {
       id: 'import',

@@ -4,6 +4,7 @@ import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import { startWhatIf } from '../../../simulation/what-if/client.ts';
 import { openConsole } from '../faults/testing/console.tsx';
 import type { SetupStart } from './editor.ts';
+import { readBook } from '../../../lib/tables/read-book.ts';
 import { SetupDialog } from './setup-dialog.tsx';
 import { proposed, WHOLESALER_MACHINES } from './testing/entering.ts';
 
@@ -19,6 +20,7 @@ const opened = (start: SetupStart = { section: 'machines' }) => {
       scenario={START}
       saving={{ start: save, label: 'Save setup', notice: undefined, problem: null, isPending: false }}
       picture={{ start: startWhatIf, draw: (subject) => <p>Marked: {subject?.name}</p> }}
+      readBook={readBook}
       chooseFile={(take) => take(new File(['Name;RAM\nA;1,5\nB;2'], 'list.csv'))}
       onClose={onClose}
     />,

@@ -31,7 +31,7 @@ import { useChecked } from './use-checked.ts';
 import './setup.css';
 
 type SetupProps = SetupStart &
-  Pick<MoreProps, 'chooseFile' | 'onImport'> & {
+  Pick<MoreProps, 'chooseFile' | 'readBook' | 'onImport'> & {
     scenario: Scenario;
     saving: Saving;
     picture: DraftPicture;
@@ -67,6 +67,7 @@ export function SetupDialog({
   saving,
   picture,
   chooseFile,
+  readBook,
   onImport,
   onClose,
   ...start
@@ -101,7 +102,7 @@ export function SetupDialog({
         open
         hasDraft={past.length > 0 || file?.text !== file?.first}
         onClose={onClose}
-        buttons={<SetupButtons {...{ editor, view, saving, chooseFile, onImport }} />}
+        buttons={<SetupButtons {...{ editor, view, saving, chooseFile, readBook, onImport }} />}
       >
         <Tabs.Root
           className="setup"

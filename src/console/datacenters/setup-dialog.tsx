@@ -38,14 +38,7 @@ export function SetupOfNew({
     problem,
     isPending,
   };
-  return (
-    <SetupDialog
-      readBook={(file) => askFiles('book', [file])}
-      {...SHARED}
-      {...props}
-      {...{ scenario, saving }}
-    />
-  );
+  return <SetupDialog {...SHARED} {...props} {...{ scenario, saving }} />;
 }
 
 type OpenProps = Props & SetupStart & { files: LazyFiles };
@@ -76,12 +69,5 @@ function WithSetup({ setup, files, ...props }: OpenProps & { setup: Promise<Scen
     problem: error?.message ?? null,
     isPending,
   };
-  return (
-    <SetupDialog
-      readBook={(file) => askFiles('book', [file])}
-      {...SHARED}
-      {...props}
-      {...{ scenario, saving }}
-    />
-  );
+  return <SetupDialog {...SHARED} {...props} {...{ scenario, saving }} />;
 }

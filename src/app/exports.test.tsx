@@ -1,4 +1,5 @@
 /** Makes every export from a datacenter whose names or amounts are all markers, and looks into it. */
+import type { OwnRunbook } from '../simulation/domain/runbook/runbook.ts';
 import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { strFromU8, unzipSync } from 'fflate';
 import { readFileSync } from 'node:fs';
@@ -281,6 +282,12 @@ const share =
     };
   };
 
+const RUNBOOK: OwnRunbook = {
+  steps: [{ text: 'Call zqx', owner: 'zqx Kim', failures: ['site'], minutes: 5, timing: 'alongside' }],
+  contacts: [{ name: 'zqx Kim', phone: 'zqx 0111', roles: ['manager'] }],
+  notes: 'Meet at zqx.',
+};
+
 /** A new kind of export does not compile without its row. The result comes last, because it opens a drill. */
 const SETUPS: Record<ExportKind, Record<string, ExportSetup>> = {
   datacenter: { Save: async () => async () => void lab.files.save() },
@@ -295,6 +302,12 @@ const SETUPS: Record<ExportKind, Record<string, ExportSetup>> = {
       await show(<ConsoleReport {...REPORT} files={lab.later} section="validation" />);
       fireEvent.click(await screen.findByLabelText('Decision'));
       await screen.findByRole('article', { name: 'Comparison' });
+      return () => press('Print report');
+    },
+    'Continuity plan': async () => {
+      await lab.link.send('setRunbook', RUNBOOK);
+      await show(<ConsoleReport {...REPORT} files={lab.later} section="continuity" />);
+      await screen.findByRole('article', { name: 'Continuity plan' }, { timeout: 30_000 });
       return () => press('Print report');
     },
   },

@@ -26,6 +26,7 @@ export const plan: Slots<PlanDialog> = {
   reportSections: {
     risks: lazyComponent(async () => (await import('./risks/risks.tsx')).RisksInReport),
     cost: lazyComponent(async () => (await import('./cost/decision.tsx')).DecisionView),
+    continuity: lazyComponent(async () => (await import('./continuity/in-report.tsx')).ContinuityInReport),
   },
   Background: lazyComponent(async () => (await import('./import/lost-import.ts')).LostImport),
   readContent: async (content) => (await import('./import/incoming.tsx')).readInventory(content),

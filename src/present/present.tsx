@@ -69,9 +69,10 @@ export function Present({ files, stories = ALL_STORIES, onWatched, onLearn, ...p
   }, []);
   const worstParts = useWorstParts();
   const store = useStore();
+  const hasStory = () => isStoryAddress() || Boolean(props.decision ?? props.continuity);
   // Closes the stage, which would cover the banner of an internal error. A story plays its own datacenter, and continues.
   const onStopped = useEffectEvent(() => {
-    if (!isStoryAddress() && !props.decision) props.onClose();
+    if (!hasStory()) props.onClose();
   });
   useEffect(
     () =>
@@ -95,7 +96,7 @@ export function Present({ files, stories = ALL_STORIES, onWatched, onLearn, ...p
   return (
     <Presentation
       {...props}
-      offersStories={!isStoryAddress() && !props.decision}
+      offersStories={!hasStory()}
       library={{
         ...withSharedStory({ stories, open, leading: LEADING_STORIES }, carried),
         aliases: STORY_ALIASES,

@@ -1,4 +1,5 @@
 /** Loads or writes a story, and plays it. Errors have a message for the presenter. */
+import type { PlayedContinuity } from '../plan/continuity/model/to-present.ts';
 import type { DecisionToPresent } from '../plan/cost/model/to-present.ts';
 import type { PlayedStory, PresenterMoney } from '../simulation/domain/replay/story.ts';
 import type { Scenario } from '../simulation/domain/scenario.ts';
@@ -151,6 +152,23 @@ const ofDecision = async (request: DecisionToPresent, watch?: StoryWatch): Promi
   return inOneFile(decisionStory(outline, open, proposal));
 };
 
+const ofContinuity = async ({ table, setup }: PlayedContinuity, watch?: StoryWatch): Promise<StoryFiles> => {
+  const [{ worstDisasterOf }, { askContinuity }] = await Promise.all([
+    import('../plan/continuity/model/headline.ts'),
+    import('../plan/continuity/worker/client.ts'),
+  ]);
+  const [strike, until] = [worstDisasterOf(table), { signal: watch?.signal }];
+  if (!strike) throw new Error('A talk about continuity needs services. Add them under File, Setup.');
+  watch?.onProgress({ fraction: 0.1, text: 'Rehearsing the disaster…' });
+  const [today, bought = null] = await Promise.all(
+    [setup, ...table.purchases.slice(0, 1).map((it) => it.setup)].map((it) =>
+      askContinuity('fileOf', [it, strike], until),
+    ),
+  );
+  watch?.onProgress({ fraction: 0.7, text: 'Writing the talk…' });
+  return inOneFile(await askStory('continuityStory', [table, strike, today, bought], until));
+};
+
 const ofApp = async (id: string): Promise<StoryFiles> => {
   const story = await fetched(`./stories/${id}/story.json`);
   const names = await askStory('namesIn', [story]);
@@ -174,7 +192,8 @@ const ofChosen = async (chosen: readonly File[]): Promise<StoryFiles> => {
 
 const filesOf = (source: StorySource, watch?: StoryWatch): Promise<StoryFiles> => {
   if (typeof source === 'string') return ofApp(source);
-  return 'decision' in source ? ofDecision(source, watch) : ofChosen(source);
+  if ('decision' in source) return ofDecision(source, watch);
+  return 'table' in source ? ofContinuity(source, watch) : ofChosen(source);
 };
 
 /** Rejects once the signal of `watch` aborts. */

@@ -1,4 +1,5 @@
 /** Schema of a story file. Actions and conditions are those of datacenter files. */
+import { MAX_SPEED } from '../../simulation/domain/film/pace.ts';
 import { z } from 'zod';
 import { DESIGN_KEYS } from '../../simulation/domain/business-figures/designs.ts';
 import { BOARD_NAMES, DETAILS } from '../../simulation/domain/replay/story.ts';
@@ -57,7 +58,7 @@ const sum = z.strictObject({
 const row = z.strictObject({
   label: textField(40, 'The subject of the row'),
   detail: textField(400, 'A text about it').optional(),
-  values: listSchema(textField(60, 'The text of a cell'), 3)
+  values: listSchema(textField(60, 'The text of a cell'), 4)
     .default([])
     .meta({ description: 'One for each of the "columns"' }),
 });
@@ -65,7 +66,7 @@ const row = z.strictObject({
 const table = z.strictObject({
   heading: textField(200, 'A line above the table').optional(),
   sums: listSchema(sum, 3).optional().meta({ description: 'Large amounts above the rows' }),
-  columns: listSchema(textField(30, 'The heading of a column'), 3, 1).optional(),
+  columns: listSchema(textField(30, 'The heading of a column'), 4, 1).optional(),
   rows: listSchema(row, 9, 1),
   note: textField(300, 'What the table rests on').optional(),
 });
@@ -100,7 +101,9 @@ const scene = z.strictObject({
   hold: duration.optional().meta({ description: 'The beat continues for so long after its conditions hold' }),
   result: textField(200, 'The sentence at the end; default: "screen"').optional(),
   pace: z
-    .union([z.literal('film'), wholeSchema(1, 100)], { error: '"film" or a speed from 1 to 100 is needed' })
+    .union([z.literal('film'), wholeSchema(1, MAX_SPEED)], {
+      error: '"film" or a speed from 1 to 86,400 is needed',
+    })
     .default('film'),
   camera: camera.optional().meta({ description: 'Default: as in the beat before' }),
   figures: listSchema(figure, 3).default([]),

@@ -1,5 +1,6 @@
 /** All that takes time in preparing a story, for a worker. */
 import type { PlayedStory, PresenterMoney } from '../../simulation/domain/replay/story.ts';
+import { continuityStory } from './continuity/write.ts';
 import { stageDesign } from './decision/stage.ts';
 import { packedStory, type StoryFiles } from './pack.ts';
 import { datacenterFilesOf, openStory, readStory } from './open.ts';
@@ -20,6 +21,7 @@ export const storyTasks = {
       : [];
   },
   stageDesign,
+  continuityStory,
   packed: packedStory,
   play: ({ story, datacenter, others }: StoryFiles, money: PresenterMoney, maxBeats: number) => {
     const opened = openStory(story, datacenter, money, others, maxBeats);

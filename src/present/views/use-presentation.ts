@@ -1,4 +1,5 @@
 /** The presentation state that the stage and the presenter's desk share. */
+import type { PlayedContinuity } from '../../plan/continuity/model/to-present.ts';
 import { useEffect, useEffectEvent, useState, useSyncExternalStore } from 'react';
 import { useStore as useValue } from 'zustand';
 import type { DecisionToPresent } from '../../plan/cost/model/to-present.ts';
@@ -21,6 +22,8 @@ export type PresentationProps = {
   offersStories?: boolean;
   /** Starts with the talk about this decision. */
   decision?: DecisionToPresent | undefined;
+  /** Starts with the talk about this continuity plan. */
+  continuity?: PlayedContinuity | undefined;
   onClose: () => void;
 };
 
@@ -82,6 +85,7 @@ export const usePresentation = ({
   selected: inConsole,
   offersStories,
   decision,
+  continuity,
   onClose,
 }: PresentationProps) => {
   const { cover, setCover, isOpening } = useCover(offersStories);
@@ -93,7 +97,8 @@ export const usePresentation = ({
     setProblem(message);
     setCover('menu');
   };
-  const isAwaited = Boolean(decision) || library.stories.some(({ id }) => id === storyInAddress());
+  const written = decision ?? continuity;
+  const isAwaited = Boolean(written) || library.stories.some(({ id }) => id === storyInAddress());
   const story = useStory(library, { isAwaited, onLoading: () => setCover(null), onMistake: showProblem });
   const { talk } = story;
   const position = useSyncExternalStore(
@@ -140,8 +145,8 @@ export const usePresentation = ({
   /** Runs a command. The menu stays open until it succeeds, and shows the error if it fails. */
   const attempt = (work: () => unknown): void =>
     void new Promise((done) => done(work())).then(() => setCover(null), showProblem);
-  const presentDecision = useEffectEvent(() => decision && attempt(() => story.open(decision)));
-  useEffect(() => presentDecision(), []);
+  const presentWritten = useEffectEvent(() => written && attempt(() => story.open(written)));
+  useEffect(() => presentWritten(), []);
   // The stage hides the console's notices, so its footer says why the presenter's action was refused.
   const [refusal, setRefusal] = useState<string | null>(null);
   useEffect(() => {

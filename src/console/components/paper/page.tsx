@@ -1,4 +1,4 @@
-/** One sheet of the decision paper, with its header. */
+/** One sheet of a paper, with its header. */
 import { useState, type ReactNode } from 'react';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { useOnePage } from './use-one-page.ts';
@@ -8,12 +8,15 @@ const today = (): string => new Date().toLocaleDateString('en-US', { dateStyle: 
 
 export function PaperPage({
   title,
+  label = title,
   headline,
   detail,
   list,
   children,
 }: {
   title: string;
+  /** Tells sheets with the same title apart. */
+  label?: string;
   headline: string;
   detail: string;
   list?: ReactNode;
@@ -22,7 +25,7 @@ export function PaperPage({
   const name = useDatacenter(({ datacenter }) => datacenter?.name);
   const [date] = useState(today);
   return (
-    <article ref={useOnePage()} className="report-sheet decision ui-printed" aria-label={title}>
+    <article ref={useOnePage()} className="report-sheet decision ui-printed" aria-label={label}>
       <header>
         <span>
           <b>{title}</b> {name}

@@ -30,13 +30,20 @@ const renameTextSlot = ({ read, write }: TextSlot, rename: Rename): (() => void)
  * Prints the page with replaced names. Not every browser blocks in `print()`, so the names are swapped on `beforeprint`
  * and restored on `afterprint`.
  */
-export const printWith = (rename: Rename): void => {
+export const printWith = (rename: Rename, isNeutral: boolean): void => {
   const printing = new AbortController();
   let undo: (() => void)[] = [];
   const begin = () => {
     if (undo.length > 0) return;
     const places = Array.from(document.querySelectorAll('.ui-printed')).flatMap(textSlotsIn);
-    undo = places.map((place) => renameTextSlot(place, rename));
+    // No table of names knows what people wrote about themselves, such as owners and phone numbers.
+    const hidden = isNeutral ? document.querySelectorAll('.ui-printed [data-private]') : [];
+    undo = [
+      ...Array.from(hidden)
+        .flatMap(textSlotsIn)
+        .map((place) => renameTextSlot(place, (text) => text && '…')),
+      ...places.map((place) => renameTextSlot(place, rename)),
+    ];
   };
   const end = () => {
     printing.abort();

@@ -101,8 +101,11 @@ export const paperLeadOf = (table: Continuity): { headline: string; lead: string
   );
   const share = ['none of the', 'one of', 'two of', 'three of', 'all'][survived.length];
   const worst = headlineOf(table);
+  const isShort = survived.length === FAILURE_KINDS.length && cellsIn(table).some(isMiss);
   return {
-    headline: `In simulation, we recover fully from ${share} four failures.`,
+    headline: isShort
+      ? 'In simulation, we recover, but do not meet all our targets.'
+      : `In simulation, we recover fully from ${share} four failures.`,
     lead: worst ? `${worst.headline} ${worst.cause}` : '',
     misses: missesText(table),
   };

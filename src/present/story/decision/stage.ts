@@ -13,7 +13,7 @@ import type { DesignSource, FailureOutcome } from '../../../plan/cost/model/tabl
 import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
 import type { RisksJob } from '../../../plan/risks/model/analysis.ts';
 import type { Scenario, TimedAction } from '../../../simulation/domain/scenario.ts';
-import { MINUTE, SECOND, type SimMs } from '../../../simulation/domain/units.ts';
+import { MINUTE, SECOND } from '../../../simulation/domain/units.ts';
 import { named } from '../../../simulation/engine/checks/names.ts';
 import { createEngine, fork, type Engine } from '../../../simulation/engine/engine.ts';
 import { copy } from '../../../simulation/engine/kernel/copy.ts';
@@ -21,12 +21,9 @@ import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { runTimedAction } from '../../../simulation/engine/wiring/by-name.ts';
 import { clamp } from '../../../lib/format/numbers.ts';
 import { formatFileDuration } from '../../../simulation/scenario/schema/duration.ts';
-import { actionIn, toFile } from '../../../simulation/scenario/to-file.ts';
+import { toFile } from '../../../simulation/scenario/to-file.ts';
 import { basisIn } from '../amounts.ts';
-import type { StoryInput } from '../schema.ts';
-
-type Beat = StoryInput['beats'][number];
-type Playback = Pick<Beat, 'orders' | 'skip' | 'until' | 'hold' | 'pace' | 'expect'>;
+import { AT_ONCE, written, type Playback } from '../playback.ts';
 
 export type StagedDesign = {
   name: string;
@@ -45,19 +42,12 @@ const WATCHED_MS = 12 * SECOND;
 
 const unavailableIn = ({ vms }: World): number => Object.values(vms).filter((vm) => !isServing(vm)).length;
 
-/** The schema of stories takes the actions of datacenter files, for which `actionIn` has no narrower type. */
-const written = (actions: readonly TimedAction[], from: SimMs) =>
-  actions.map((action) => actionIn({ ...action, at: action.at - from })) as Beat['orders'];
-
 /** Returns whether all actions were accepted. */
 const playOn = (engine: Engine, actions: readonly TimedAction[]): boolean =>
   actions.every((action) => {
     engine.runUntil(action.at);
     return runTimedAction(engine, action).ok;
   });
-
-/** A condition that always holds, because these beats end by the clock. */
-const AT_ONCE: Beat['until'] = [{ all: true, hostsOn: '>=0' }];
 
 /** Plays the case of Cost again from the state of `engine`, a minute later, which keeps the phase of its heartbeats. */
 const failureIn = (engine: Engine, origins: Scenario, outcome: FailureOutcome): Playback | null => {

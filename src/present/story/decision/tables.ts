@@ -1,4 +1,5 @@
 /** The boards of the talk about a decision. They have the figures of Cost and of the decision paper, in fewer words. */
+import { partsThatFit } from '../beat-texts.ts';
 import { designPhraseOf, worstMissedCell } from '../../../plan/cost/model/alternatives.ts';
 import { BILL_LINE_LABELS } from '../../../plan/cost/model/bill-items.ts';
 import { outcomeTimeText, targetText, roundedTimeText } from '../../../plan/cost/model/cell-text.ts';
@@ -23,7 +24,6 @@ import type { StoryInput } from '../schema.ts';
 import type { Outline } from './outline.ts';
 import {
   outcomeCellText,
-  partsThatFit,
   hostsText,
   outageLossText,
   outcomeResultText,

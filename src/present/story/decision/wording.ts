@@ -59,10 +59,6 @@ export const outcomeResultText = (outcome: JudgedOutcome): string => {
 export const outcomeCellText = (outcome: JudgedOutcome): string =>
   `${outcome.status === 'missed' ? '✗ ' : ''}${outcomeResultText(outcome)}`;
 
-/** Joins as many of `parts` as fit into `max` characters. A part is never cut, so that a name in it can be replaced. */
-export const partsThatFit = (parts: readonly string[], separator: string, max: number): string[] =>
-  parts.filter((_, i) => parts.slice(0, i + 1).join(separator).length <= max);
-
 /** Counts as the audience reads: numbers, signs and units of one letter are no words. */
 export const readWordsIn = (text: string): number =>
   text.split(/\s+/).filter((word) => /\p{L}{2}/u.test(word)).length;

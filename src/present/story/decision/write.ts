@@ -1,4 +1,5 @@
 /** Writes the talk about the recommendation of Cost, as an ordinary story file. */
+import { fixed, MAX_SENTENCE, MAX_TITLE, notes } from '../beat-texts.ts';
 import { rivalOf } from '../../../plan/cost/model/alternatives.ts';
 import { lostWorkSentence, targetText, roundedTimeText } from '../../../plan/cost/model/cell-text.ts';
 import { orderHeadline } from '../../../plan/cost/model/order.ts';
@@ -24,23 +25,9 @@ import {
   remainingTable,
   targetsTable,
 } from './tables.ts';
-import { effectTexts, partsThatFit, hostsText, outageLossText, spokenDowntime } from './wording.ts';
+import { effectTexts, hostsText, outageLossText, spokenDowntime } from './wording.ts';
 
 type Beat = StoryInput['beats'][number];
-
-/** The limits of the format. */
-const [MAX_TITLE, MAX_SENTENCE, MAX_NOTES] = [60, 60, 1_000];
-
-/** Notes from whole sentences. They may have the user's names, in which a brace must not begin a figure. */
-const notes = (...parts: (string | false | null | undefined)[]): string =>
-  partsThatFit(
-    parts.flatMap((part) => (part ? part.replaceAll('{', '{{}') : [])),
-    ' ',
-    MAX_NOTES,
-  ).join(' ');
-
-const fixed = (figures: Record<string, string | false | null>) =>
-  Object.entries(figures).flatMap(([label, value]) => (value ? { label, value, fixed: true } : []));
 
 const platformText = ({ column: { key } }: Contender): string =>
   key === 'stay' ? ' with VMware' : key === 'sameHosts' || key === 'newHosts' ? ' with Hyper-V' : '';

@@ -1,0 +1,42 @@
+/** Small parts that the pages of the continuity plan share. */
+import type { ReactNode } from 'react';
+
+export type PageNumber = { page: number; pages: number };
+
+export function Footer({ page, pages, children }: PageNumber & { children: ReactNode }) {
+  return (
+    <footer>
+      <span>{children}</span>
+      <span>
+        Page {page} of {pages}
+      </span>
+    </footer>
+  );
+}
+
+type Pair = { label: string; value: ReactNode };
+
+/** A titled list of labels and values. `isPrivate`: a print with neutral names leaves the rows out. */
+export function Pairs({
+  title,
+  rows,
+  isPrivate,
+}: {
+  title: string;
+  rows: readonly Pair[];
+  isPrivate?: boolean;
+}) {
+  return (
+    <section className="plan-paper-pairs">
+      <h4>{title}</h4>
+      <dl data-private={isPrivate}>
+        {rows.map(({ label, value }, i) => (
+          <div key={i} data-blank={value === null || undefined}>
+            <dt>{label}</dt>
+            <dd>{value}</dd>
+          </div>
+        ))}
+      </dl>
+    </section>
+  );
+}

@@ -1,0 +1,117 @@
+import { cleanup, screen, within } from '@testing-library/react';
+import { afterEach, expect, it } from 'vitest';
+import { openConsole } from '../../../../console/features/faults/testing/console.tsx';
+import type { Scenario } from '../../../../simulation/domain/scenario.ts';
+import { productDatacenter } from '../../../../testing/datacenters/product-datacenters.ts';
+import { once } from '../../../../testing/once.ts';
+import { columnsIn } from '../../model/judge.ts';
+import { runbookOf } from '../../model/runbook.ts';
+import type { Continuity } from '../../model/table.ts';
+import { cellText } from '../../model/text.ts';
+import { tableOf } from '../../worker/testing/tables.ts';
+import { PlanPaper } from './plan-paper.tsx';
+
+afterEach(cleanup);
+
+const WHOLESALER = productDatacenter('wholesaler');
+const wholesaler = () => once('continuity wholesaler.json', () => tableOf(WHOLESALER));
+
+const print = (table: Continuity, setup: Scenario) => {
+  openConsole(WHOLESALER).render(<PlanPaper table={table} setup={setup} />);
+  return [...document.querySelectorAll('article')];
+};
+
+const textsIn = (parent: Element, selector: string): string[] =>
+  Array.from(parent.querySelectorAll(selector), ({ textContent }) => textContent.trim());
+
+const resultsOn = (pages: Element[]) =>
+  pages.flatMap((page) =>
+    Array.from(page.querySelectorAll('.plan-paper-results tbody tr'), (row) =>
+      textsIn(row, 'th, [data-verdict]'),
+    ),
+  );
+
+const resultsOf = (table: Continuity) =>
+  table.services.map((row, i) => [
+    row.name,
+    ...columnsIn(table).map(({ cells }) => Object.values(cellText(cells[i], row)).filter(Boolean).join(' ')),
+  ]);
+
+it('given the wholesaler, then page 1 has every cell of the table, and each failure a page with its steps', () => {
+  const table = wholesaler();
+  const [first, ...runbooks] = print(table, WHOLESALER);
+  expect(resultsOn([first])).toEqual(resultsOf(table));
+  expect(first.textContent).toMatch(
+    /two of four failures.*simulated, not measured.*Last real test: none recorded.*Page 1 of 5/,
+  );
+  expect(runbooks.map((page) => textsIn(page, '.plan-paper-steps tbody th > span'))).toEqual(
+    columnsIn(table).map(({ worst }) => runbookOf(table, worst!).steps.map(({ text }) => text)),
+  );
+  expect(runbooks[2].textContent).toMatch(
+    /No step brings back Files\..*Buying an immutable cloud backup would help/,
+  );
+}, 60_000);
+
+it('given a copy for every failure but missed targets, then the headline says that they are missed', () => {
+  const { columns, setup } = wholesaler().purchases[0];
+  const [first] = print({ ...wholesaler(), columns, purchases: [] }, setup);
+  expect(textsIn(first, 'h3')).toEqual(['In simulation, we recover, but do not meet all our targets.']);
+}, 60_000);
+
+it('given own steps, owners, a real test and a caveat, then each is printed where it belongs', () => {
+  const runbook = {
+    steps: [
+      {
+        text: 'Call the insurer',
+        owner: 'Kim',
+        failures: ['site' as const],
+        minutes: 20,
+        timing: 'alongside' as const,
+      },
+    ],
+    contacts: [{ name: 'Kim', phone: '555-0111', roles: [] }],
+  };
+  const copies = wholesaler().copies.map((it) =>
+    it.name === 'NAS' ? { ...it, lastTested: '2025-03-01' } : it,
+  );
+  const pages = print(
+    { ...wholesaler(), copies, caveats: ['Played as Hyper-V.'] },
+    { ...WHOLESALER, runbook },
+  );
+  expect(pages[0].textContent).toMatch(/Played as Hyper-V\..*Last real testRestore from NAS2025-03-01/);
+  expect(pages.map((page) => page.textContent.includes('Call the insurer Kim, 555-0111'))).toEqual([
+    false,
+    false,
+    false,
+    true,
+    false,
+  ]);
+}, 60_000);
+
+it('given 30 services, then page 1 has seven and the worst of the rest, and the appendix has all', () => {
+  const few = wholesaler();
+  const many = <T,>(rows: T[], named: (name: string) => Partial<T>) =>
+    Array.from({ length: 30 }, (_, i) => ({ ...rows[i % 3], ...named(`Service ${i}`) }));
+  const columns = columnsIn(few).map(
+    (column) =>
+      [
+        column.failure,
+        {
+          ...column,
+          cells: many(column.cells, (service) => ({ service })),
+          plays: column.plays.map((play) => ({ ...play, services: many(play.services, () => ({})) })),
+        },
+      ] as const,
+  );
+  const table = {
+    ...few,
+    services: many(few.services, (name) => ({ name })),
+    columns: Object.fromEntries(columns),
+    purchases: [],
+  };
+  const pages = print(table, WHOLESALER);
+  expect(resultsOn([pages[0]])).toHaveLength(8);
+  within(screen.getByRole('article', { name: 'Continuity plan' })).getByText('Worst of 23 more');
+  expect(resultsOn(pages.slice(5))).toEqual(resultsOf(table));
+  expect(pages.at(-1)!.textContent).toContain('Page 7 of 7');
+}, 60_000);

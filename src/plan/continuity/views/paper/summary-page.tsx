@@ -1,0 +1,136 @@
+/** Page 1 of the continuity plan, which stands alone for a director or an insurer. */
+import { PaperPage } from '../../../../console/components/paper/page.tsx';
+import { Icon } from '../../../../console/ui/controls/icons.tsx';
+import { formatQuantity } from '../../../../lib/format/format.ts';
+import { listed } from '../../../../simulation/domain/text/listed.ts';
+import { FATE_LABELS, fateOf } from '../../model/copies.ts';
+import { ATTACK_CAVEAT, paperLeadOf } from '../../model/headline.ts';
+import type { worstRows } from '../../model/rows.ts';
+import type { Continuity, CopyFate } from '../../model/table.ts';
+import { columnTitle } from '../../model/text.ts';
+import { Footer, Pairs, type PageNumber } from './parts.tsx';
+import { Results } from './results.tsx';
+
+const FATE_ICONS = { survives: 'check', partly: 'warning', destroyed: 'close', encrypted: 'close' } as const;
+
+function Fate({ fate }: { fate: CopyFate }) {
+  return (
+    <td data-fate={fate}>
+      <Icon name={FATE_ICONS[fate]} /> {FATE_LABELS[fate]}
+    </td>
+  );
+}
+
+/** The most machines without a copy that are named. */
+const MAX_NAMED = 8;
+
+function Copies({ copies, columns, unprotected }: Continuity) {
+  const judged = [columns.site!, columns.ransomware!];
+  if (copies.length === 0)
+    return (
+      <section className="plan-paper-pairs">
+        <h4>Our copies</h4>
+        <p>No backup or replica is entered.</p>
+      </section>
+    );
+  return (
+    <section>
+      <div className="plan-paper-wide">
+        <table className="plan-paper-copies" aria-label="Our copies">
+          <thead>
+            <tr>
+              <th scope="col">
+                <h4>Our copies</h4>
+              </th>
+              <th scope="col">Place</th>
+              <th scope="col">Contents</th>
+              {judged.map(({ failure }) => (
+                <th key={failure} scope="col">
+                  {columnTitle(failure)}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {copies.map((copy) => (
+              <tr key={copy.key}>
+                <th scope="row">
+                  {copy.name}
+                  {copy.isAssumed && <small>assumed, not confirmed</small>}
+                </th>
+                <td>{copy.place}</td>
+                <td>{copy.contents}</td>
+                {judged.map((column) => (
+                  <Fate key={column.failure} fate={fateOf(column, copy)} />
+                ))}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </div>
+      {unprotected.length > 0 && (
+        <p>
+          <b>Without any copy:</b> {listed(unprotected, MAX_NAMED)}.
+        </p>
+      )}
+    </section>
+  );
+}
+
+const RESULT = (
+  <>
+    <i /> Passed <i /> Failed
+  </>
+);
+
+/** A simulation never fills these lines. Only the dates that the user entered for a store are printed. */
+function RealTest({ copies }: Continuity) {
+  const tested = copies.flatMap(({ name, lastTested }) =>
+    lastTested ? { label: `Restore from ${name}`, value: lastTested } : [],
+  );
+  const blanks = [...(tested.length > 0 ? [] : ['Date']), 'Failure tested', 'Time taken'].map((label) => ({
+    label,
+    value: null,
+  }));
+  return (
+    <Pairs
+      title={tested.length > 0 ? 'Last real test' : 'Last real test: none recorded'}
+      rows={[...tested, ...blanks, { label: 'Result', value: RESULT }]}
+    />
+  );
+}
+
+type SummaryProps = { table: Continuity; rows: ReturnType<typeof worstRows> } & PageNumber;
+
+export function SummaryPage({ table, rows, ...number }: SummaryProps) {
+  const [{ headline, lead, misses }, { machines, assumptions }] = [paperLeadOf(table), table];
+  return (
+    <PaperPage title="Continuity plan" headline={headline} detail={lead}>
+      <p className="plan-paper-simulated">
+        <b>All times in this plan are simulated, not measured.</b> They come from a model of our{' '}
+        {formatQuantity(machines, 'machine')}
+        {assumptions.length > 0 && ' and from the assumptions below'}. Only a real test can confirm them.
+      </p>
+      <Results table={table} {...rows} />
+      {misses && (
+        <p className="plan-paper-misses">
+          <Icon name="warning" />
+          <span>{misses}</span>
+        </p>
+      )}
+      {table.caveats.length > 0 && <p>{table.caveats.join(' ')}</p>}
+      <Copies {...table} />
+      <div className="plan-paper-two">
+        {assumptions.length > 0 && <Pairs title="Assumptions that decide the times" rows={assumptions} />}
+        <RealTest {...table} />
+      </div>
+      <p className="decision-signed">
+        <span>Approved by</span> <span>Date</span> <span>Signature</span>
+      </p>
+      <Footer {...number}>
+        Simulated by Failover Lab. Lost work is the worst case. ~ marks an assumed time. Ransomware:{' '}
+        {ATTACK_CAVEAT}
+      </Footer>
+    </PaperPage>
+  );
+}

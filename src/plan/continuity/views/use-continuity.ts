@@ -1,0 +1,66 @@
+/** Plays the table for the setup of the window's datacenter. The tab and the Report share one run, which pauses while neither is shown. */
+import { useEffect, useEffectEvent } from 'react';
+import { useStore as useValueOf } from 'zustand';
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import { useCurrentAnswer } from '../../../console/api-hooks/use-current.ts';
+import type { DatacenterStore } from '../../../console/store/datacenter-store.ts';
+import { useDatacenter, useStore } from '../../../console/store/hooks.tsx';
+import { Audience } from '../../../lib/browser/audience.ts';
+import { blockingMs, FAILURE_KINDS } from '../../../simulation/domain/runbook/runbook.ts';
+import type { Scenario } from '../../../simulation/domain/scenario.ts';
+import type { Continuity, PlayContinuity } from '../model/table.ts';
+
+type Run = { key: string; stop: AbortController; table: Continuity | null; error: string | null };
+
+export type ContinuitySource = { readSetup: () => Promise<Scenario>; play: PlayContinuity };
+
+const audience = new Audience();
+
+const runs = new WeakMap<DatacenterStore, StoreApi<Run | null>>();
+
+const runOf = (store: DatacenterStore): StoreApi<Run | null> => {
+  if (!runs.has(store))
+    runs.set(
+      store,
+      createStore<Run | null>(() => null),
+    );
+  return runs.get(store)!;
+};
+
+/** Of the user's runbook, only the blocking steps change the table. So typing a phone number plays nothing again. */
+const keyOf = ({ runbook, ...setup }: Scenario): string =>
+  JSON.stringify([setup, FAILURE_KINDS.map((failure) => blockingMs(runbook, failure))]);
+
+const start = (run: StoreApi<Run | null>, setup: Scenario, play: PlayContinuity): void => {
+  run.getState()?.stop.abort();
+  const stop = new AbortController();
+  run.setState({ key: keyOf(setup), stop, table: null, error: null }, true);
+  const show = (change: Partial<Run>) => !stop.signal.aborted && run.setState(change);
+  const onProgress = (table: Continuity | null) => void show({ table });
+  play({ setup }, { signal: stop.signal, whenSeen: audience.whenSeen, onProgress }).then(
+    onProgress,
+    ({ message }: Error) => show({ table: null, error: message }),
+  );
+};
+
+export const useContinuity = ({ readSetup, play }: ContinuitySource) => {
+  const run = runOf(useStore());
+  const isRedacted = useDatacenter((state) => state.isRedacted);
+  const answer = useCurrentAnswer({ key: ['setup'], load: readSetup, enabled: !isRedacted, isCostly: true });
+  const setup = answer.data;
+  const key = setup && keyOf(setup);
+  const last = useValueOf(run);
+  const startIfNew = useEffectEvent(() => {
+    if (setup && run.getState()?.key !== key) start(run, setup, play);
+  });
+  useEffect(() => audience.join(), []);
+  useEffect(() => startIfNew(), [key]);
+  const current = last?.key === key ? last : null;
+  return {
+    isRedacted,
+    setup,
+    table: current?.table ?? null,
+    error: answer.error?.detail ?? current?.error ?? null,
+    retry: () => (setup ? start(run, setup, play) : answer.retry()),
+  };
+};

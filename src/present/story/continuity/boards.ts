@@ -1,0 +1,73 @@
+/** The boards of the talk about continuity, in the words of its table. */
+import { formatCount } from '../../../lib/format/format.ts';
+import { capitalized } from '../../../plan/continuity/model/cause.ts';
+import { columnsIn, isMiss } from '../../../plan/continuity/model/judge.ts';
+import { worstRows } from '../../../plan/continuity/model/rows.ts';
+import type { Cell, Continuity, Purchase } from '../../../plan/continuity/model/table.ts';
+import { cellText, columnTitle, downtimeText } from '../../../plan/continuity/model/text.ts';
+import { amountText } from '../../../simulation/domain/business-figures/amount-text.ts';
+import type { StoryInput } from '../schema.ts';
+
+type Board = NonNullable<StoryInput['beats'][number]['table']>;
+
+/** With one more row for the rest, this many can be read from the back of a room. */
+const MAX_ROWS = 5;
+const MAX_LABEL = 40;
+
+/** A name is never cut, so that a neutral one can replace it. */
+const labeled = (name: string, otherwise: string) =>
+  name.length <= MAX_LABEL ? { label: name } : { label: otherwise, detail: name };
+
+/** Gives the time until back, or the lost work if only that misses its target. A room takes "~" for a minus. */
+export const spokenCell = ({ services }: Continuity, cell: Cell): string => {
+  const { time, loss } = cellText(
+    cell,
+    services.find(({ name }) => name === cell.service)!,
+  );
+  const isOnlyLoss = cell.verdict === 'missed' && !cell.misses.downtime && cell.downtimeMs !== null;
+  const said = isOnlyLoss && loss ? loss : time.startsWith('~') ? downtimeText(cell, '') : time;
+  return `${isMiss(cell) ? '✗ ' : ''}${said}`;
+};
+
+export const resultsBoard = (table: Continuity): Board => {
+  const [{ shown, rest }, columns] = [worstRows(table, MAX_ROWS), columnsIn(table)];
+  const valuesOf = (cells: Cell[]) => cells.map((cell) => spokenCell(table, cell));
+  return {
+    columns: columns.map(({ failure }) => columnTitle(failure)),
+    rows: [
+      ...shown.map((i) => ({
+        ...labeled(table.services[i].name, `Service ${i + 1}`),
+        values: valuesOf(columns.map(({ cells }) => cells[i])),
+      })),
+      ...(rest
+        ? [
+            {
+              label: `Worst of ${formatCount(rest.count)} more`,
+              values: valuesOf(columns.map((it) => rest.cells[it.failure]!)),
+            },
+          ]
+        : []),
+    ],
+    note: 'Time until back: simulated, not measured. ✗ misses its target, or has no copy.',
+  };
+};
+
+const MAX_CHANGES = 4;
+
+export const purchaseBoard = (table: Continuity, { title, price, perYear, changes }: Purchase): Board => {
+  const more = changes.length - MAX_CHANGES;
+  return {
+    heading: `${capitalized(title)}: ${amountText(perYear ?? price, table.currency)}${perYear === null ? '' : ' a year'}`,
+    columns: ['Failure', 'Today', 'With it'],
+    rows: changes.slice(0, MAX_CHANGES).map(({ before, after }) => ({
+      ...labeled(before.service, 'Service'),
+      values: [columnTitle(before.failure), spokenCell(table, before), spokenCell(table, after)],
+    })),
+    note: `${more > 0 ? `It changes ${formatCount(more)} more. ` : ''}The price is an estimate: get a quote.`,
+  };
+};
+
+export const assumptionsBoard = ({ assumptions }: Continuity): Board => ({
+  columns: ['Assumed'],
+  rows: assumptions.map(({ label, value }) => ({ ...labeled(label, 'Assumption'), values: [value] })),
+});

@@ -1,0 +1,71 @@
+/** Turns a failure of the continuity table into the playback of beats: the strike, and the recovery after it. */
+import { clamp } from '../../../lib/format/numbers.ts';
+import { MAX_SPEED } from '../../../simulation/domain/film/pace.ts';
+import type { Scenario, TimedAction } from '../../../simulation/domain/scenario.ts';
+import { MINUTE, SECOND, type SimMs } from '../../../simulation/domain/units.ts';
+import { formatFileDuration } from '../../../simulation/scenario/schema/duration.ts';
+import { toFile } from '../../../simulation/scenario/to-file.ts';
+import { AT_ONCE, written, type Playback } from '../playback.ts';
+
+/** A failure in the terms of a datacenter file, as the worker of Continuity gives it. */
+export type StrikeFile = {
+  scenario: Scenario;
+  failsAt: SimMs;
+  endsAt: SimMs;
+  fault: TimedAction;
+  steps: TimedAction[];
+};
+
+export type StagedStrike = {
+  datacenter: object;
+  /** From the start until the damage shows, before the first step of the recovery. */
+  strike: Playback;
+  /** From there to the end; null if nothing happens any more. */
+  recovery: Playback | null;
+  /** Both in one beat. */
+  whole: Playback;
+};
+
+/** By then, every machine that the failure stops has stopped. */
+const DAMAGE_SHOWN_MS = 5 * MINUTE;
+/** How long the audience watches each part. */
+const WATCHED_MS = { strike: 8 * SECOND, recovery: 20 * SECOND };
+
+const playing = (
+  actions: readonly TimedAction[],
+  from: SimMs,
+  to: SimMs,
+  shownMs: SimMs,
+  realMs: SimMs,
+): Playback => {
+  const orders = actions.filter(({ at }) => from < at && at <= to);
+  return {
+    orders: written(orders, from),
+    until: AT_ONCE,
+    hold: formatFileDuration(to - (orders.at(-1)?.at ?? from)),
+    skip: formatFileDuration(to - from - shownMs),
+    pace: clamp(Math.round(shownMs / realMs), 1, MAX_SPEED),
+  };
+};
+
+export const stageStrike = ({ scenario, failsAt, endsAt, fault, steps }: StrikeFile): StagedStrike => {
+  // A beat has no action at its very start.
+  const actions = [...scenario.orders.map((it) => ({ ...it, at: 1 })), fault, ...steps];
+  const firstStep = steps.find(({ at }) => at > failsAt)?.at ?? Infinity;
+  const struckAt = Math.min(failsAt + DAMAGE_SHOWN_MS, firstStep - 1);
+  // The last service is back at `endsAt` itself, and the picture should show that.
+  const end = Math.max(struckAt, endsAt + SECOND);
+  return {
+    datacenter: toFile({
+      ...scenario,
+      // Figures of its own keep a presenter from entering others, which the written amounts would not follow.
+      money: { perHour: {}, ...scenario.money },
+      // A talk is passed around, and shows no owners or phone numbers.
+      runbook: undefined,
+      orders: [],
+    }),
+    strike: playing(actions, 0, struckAt, struckAt - failsAt, WATCHED_MS.strike),
+    recovery: end > struckAt ? playing(actions, struckAt, end, end - struckAt, WATCHED_MS.recovery) : null,
+    whole: playing(actions, 0, end, end - failsAt, WATCHED_MS.recovery),
+  };
+};

@@ -1,0 +1,115 @@
+import { readdirSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { playIn } from '../../../plan/continuity/model/cause.ts';
+import { worstDisasterOf } from '../../../plan/continuity/model/headline.ts';
+import { columnsIn, isMiss } from '../../../plan/continuity/model/judge.ts';
+import type { Continuity, Strike } from '../../../plan/continuity/model/table.ts';
+import { cellText } from '../../../plan/continuity/model/text.ts';
+import { continuityTasks } from '../../../plan/continuity/worker/tasks.ts';
+import { randomCompany } from '../../../plan/continuity/worker/testing/random-company.ts';
+import { downtimeIn, tableOf } from '../../../plan/continuity/worker/testing/tables.ts';
+import type { Beat } from '../../../simulation/domain/replay/story.ts';
+import type { Scenario } from '../../../simulation/domain/scenario.ts';
+import { createEngine } from '../../../simulation/engine/engine.ts';
+import { runTimedAction } from '../../../simulation/engine/wiring/by-name.ts';
+import { productDatacenter } from '../../../testing/datacenters/product-datacenters.ts';
+import { once } from '../../../testing/once.ts';
+import { IS_THOROUGH, sampleSize } from '../../../testing/sample-size.ts';
+import { openStory } from '../open.ts';
+import { continuityStory } from './write.ts';
+
+const talkAbout = (table: Continuity, setup: Scenario, strike = worstDisasterOf(table)!) => {
+  const [today, bought = null] = [setup, ...table.purchases.slice(0, 1).map((it) => it.setup)].map((it) =>
+    continuityTasks.fileOf(it, strike),
+  );
+  const file = continuityStory(table, strike, today, bought);
+  const opened = openStory(JSON.parse(JSON.stringify(file)), undefined);
+  if (!opened.ok) throw new Error(JSON.stringify(opened.problems));
+  return { file, strike, beats: new Map(opened.story.beats.map((beat) => [beat.title, beat])) };
+};
+
+/** Plays what the audience sees up to the end of a beat. */
+const expectPlayedAsIn = (table: Continuity, strike: Strike, { scenario, to }: Beat) => {
+  const engine = createEngine(scenario);
+  for (const action of scenario.orders.filter(({ at }) => at <= to)) {
+    engine.runUntil(action.at);
+    runTimedAction(engine, action);
+  }
+  engine.runUntil(to);
+  const downtimeOf = downtimeIn(engine.world);
+  expect(table.services.map(({ name }) => downtimeOf(name))).toEqual(
+    playIn(table, strike).services.map(({ downtimeMs }) => downtimeMs),
+  );
+};
+
+const expectBoardOf = (table: Continuity, { board }: Beat) => {
+  const shown = table.services.flatMap((row, i) => {
+    const line = board!.rows.find(({ label }) => label === row.name);
+    return line
+      ? columnsIn(table).map(({ cells }, k) => ({ row, cell: cells[i], value: line.cells[k].value }))
+      : [];
+  });
+  expect(shown.length).toBeGreaterThanOrEqual(4 * Math.min(5, table.services.length));
+  for (const { row, cell, value } of shown) {
+    const { time, loss } = cellText(cell, row);
+    expect(value.startsWith('✗')).toBe(isMiss(cell));
+    expect([time.replace('~', ''), loss]).toContain(value.replace('✗ ', ''));
+  }
+};
+
+const WHOLESALER = productDatacenter('wholesaler');
+const wholesaler = () => once('continuity wholesaler.json', () => tableOf(WHOLESALER));
+
+const SAMPLES = readdirSync('public/datacenters')
+  .filter((file) => IS_THOROUGH || file === 'wholesaler.json')
+  .map((file) => [file, productDatacenter(file.replace('.json', ''))] as const)
+  .filter(([, { vms }]) => vms.length > 0 && vms.length <= 40);
+const COMPANIES = Array.from(
+  { length: sampleSize(2, 40) },
+  (_, i) => [`the talk's company ${i}`, randomCompany(`talk ${i}`)] as const,
+);
+
+it.each<readonly [string, Scenario]>([...SAMPLES, ...COMPANIES])(
+  'given %s, then its talk shows the table, and plays its disasters as the table says',
+  (name, setup) => {
+    const table = once(`continuity ${name} with purchases`, () =>
+      name === 'wholesaler.json' ? wholesaler() : tableOf(setup),
+    );
+    const { beats, strike } = talkAbout(table, setup);
+    expectBoardOf(table, beats.get('Results')!);
+    expectPlayedAsIn(table, strike, beats.get('Recovery') ?? beats.get('Disaster')!);
+    expect(beats.has('Same disaster')).toBe(table.purchases.length > 0);
+    if (table.purchases.length === 0) return;
+    const after = { ...table, columns: table.purchases[0].columns };
+    expectPlayedAsIn(after, strike, beats.get('Same disaster')!);
+    expectBoardOf(after, beats.get('After the purchase')!);
+  },
+  120_000,
+);
+
+describe('the wholesaler', () => {
+  it('when its talk is written, then ransomware ends it today, and does not after the first purchase', () => {
+    const { beats } = talkAbout(wholesaler(), WHOLESALER);
+    const endings = [...beats.values()].map(({ title, result }) =>
+      `${title}: ${result}`.replaceAll(/\s/g, ' '),
+    );
+    expect(endings).toMatchInlineSnapshot(`
+      [
+        "Today: We run 3 services on 14 machines.",
+        "Results: Today, 4 of 12 results have no copy to restore.",
+        "Disaster: Ransomware.",
+        "Recovery: After ransomware, no service comes back.",
+        "Purchase: First, we would buy an immutable cloud backup.",
+        "Same disaster: Every service is back within about 5 days 4 h.",
+        "After the purchase: With it, all have a copy, but 7 of 12 miss their target.",
+        "Assumptions: Only a real test can confirm these times.",
+      ]
+    `);
+  }, 120_000);
+
+  it('given owners and phone numbers, then the file of the talk has none of them', () => {
+    const contacts = [{ name: 'Zora Quill', phone: '555-0199', roles: ['manager' as const] }];
+    const { file } = talkAbout(wholesaler(), { ...WHOLESALER, runbook: { steps: [], contacts } });
+    expect(JSON.stringify(file)).not.toMatch(/Zora|555-0199/);
+  }, 120_000);
+});

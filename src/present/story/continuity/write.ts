@@ -1,0 +1,163 @@
+/** Writes the talk about a continuity plan: the table, the worst disaster, and the same after the first purchase. */
+import { formatCount, formatQuantity } from '../../../lib/format/format.ts';
+import { capitalized, playIn } from '../../../plan/continuity/model/cause.ts';
+import { headlineOf, paperLeadOf } from '../../../plan/continuity/model/headline.ts';
+import { cellsIn, cellsOfPlay } from '../../../plan/continuity/model/judge.ts';
+import { purchaseText } from '../../../plan/continuity/model/purchase-text.ts';
+import { runbookOf } from '../../../plan/continuity/model/runbook.ts';
+import type { Continuity, Purchase, Strike } from '../../../plan/continuity/model/table.ts';
+import {
+  ATTACK_CAVEAT,
+  columnTitle,
+  downtimeText,
+  strikeTitle,
+} from '../../../plan/continuity/model/text.ts';
+import { STORY_FORMAT } from '../../../simulation/scenario/file-kind.ts';
+import { fixed, MAX_SENTENCE, MAX_TITLE, notes } from '../beat-texts.ts';
+import type { StoryInput } from '../schema.ts';
+import { assumptionsBoard, purchaseBoard, resultsBoard } from './boards.ts';
+import { stageStrike, type StagedStrike, type StrikeFile } from './stage.ts';
+
+type Beat = StoryInput['beats'][number];
+
+/** Returns the first sentence that fits a line. The last one must, so it has no names. */
+const sentence = (...texts: string[]): string =>
+  (texts.find(({ length }) => length <= MAX_SENTENCE) ?? texts.at(-1)!).replaceAll('{', '{{}');
+
+/** Results without a copy come first, since a purchase may cure them all and still meet no more targets. */
+const verdictText = (table: Continuity): string => {
+  const cells = cellsIn(table);
+  const [lost, missed] = (['noCopy', 'missed'] as const).map(
+    (it) => cells.filter(({ verdict }) => verdict === it).length,
+  );
+  const share = (count: number) => `${formatCount(count)} of ${formatCount(cells.length)}`;
+  if (lost > 0) return `${share(lost)} results ${lost === 1 ? 'has' : 'have'} no copy to restore`;
+  if (missed > 0)
+    return `all have a copy, but ${share(missed)} ${missed === 1 ? 'misses its' : 'miss their'} target`;
+  return cells.some(({ verdict }) => verdict === 'met')
+    ? 'no result misses its target'
+    : 'a copy is always left';
+};
+
+const resultsBeat = (title: string, when: string, table: Continuity): Beat => {
+  const { headline, cause } = headlineOf(table)!;
+  return {
+    title,
+    screen: sentence(`${when}, ${verdictText(table)}.`, `${capitalized(verdictText(table))}.`),
+    table: resultsBoard(table),
+    say: notes(
+      headline,
+      cause,
+      'Each time is that of the worst failure of its kind for that service.',
+      ...table.caveats,
+    ),
+  };
+};
+
+/** How a failure ends, as its runbook says. */
+const endingOf = (table: Continuity, strike: Strike): Pick<Beat, 'result' | 'figures' | 'say'> => {
+  const { headline, cause, steps, caveat, stranded } = runbookOf(table, strike);
+  const cells = cellsOfPlay(table.services, playIn(table, strike));
+  const back = cells.filter((cell) => !stranded.some(({ service }) => service === cell.service));
+  const last = back.toSorted((a, b) => b.downtimeMs! - a.downtimeMs!).at(0);
+  const count = `${formatCount(back.length)} of ${formatCount(cells.length)}`;
+  return {
+    result: sentence(
+      headline,
+      capitalized(headline.replace(/^After [^,]+, /, '')),
+      `${count} services come back.`,
+    ),
+    figures: fixed({
+      'services back': count,
+      [stranded.length > 0 ? 'for those' : 'for all']: last?.downtimeMs ? downtimeText(last, 'about ') : null,
+      'without a copy':
+        playIn(table, strike).withoutCopy.length > 0 &&
+        formatQuantity(playIn(table, strike).withoutCopy.length, 'machine'),
+    }),
+    say: notes(headline, cause, caveat, ...steps.map(({ text }) => `${text}.`)),
+  };
+};
+
+const struck = (strike: Strike, ...before: string[]): string =>
+  sentence(
+    ...[strikeTitle(strike), columnTitle(strike.failure)].map((it) => [...before, `${it}.`].join(' ')),
+  );
+
+const disasterBeats = (table: Continuity, strike: Strike, staged: StagedStrike): Beat[] => {
+  const [screen, ending] = [struck(strike), endingOf(table, strike)];
+  const say =
+    strike.failure === 'ransomware'
+      ? 'It is Tuesday, 01:00. Every running machine is encrypted at once.'
+      : 'It is Tuesday, 08:30.';
+  const first = { title: 'Disaster', datacenter: 'today.json', screen, say, ...staged.strike };
+  if (!staged.recovery) return [{ ...first, ...ending }];
+  return [
+    first,
+    { title: 'Recovery', screen: 'We follow the recovery plan.', ...staged.recovery, ...ending },
+  ];
+};
+
+const purchaseBeats = (
+  table: Continuity,
+  purchase: Purchase,
+  strike: Strike,
+  staged: StagedStrike,
+): Beat[] => {
+  const { heading, effect, gain } = purchaseText(purchase, table);
+  const after = { ...table, columns: purchase.columns };
+  const later = table.purchases.slice(1).map((it) => `Then ${purchaseText(it, table).heading}.`);
+  return [
+    {
+      title: 'Purchase',
+      screen: sentence(`First, we would buy ${purchase.title}.`, 'This purchase helps most.'),
+      table: purchaseBoard(table, purchase),
+      say: notes(`${heading}.`, `${effect} ${gain}.`, ...later),
+    },
+    {
+      title: 'Same disaster',
+      datacenter: 'purchase.json',
+      screen: struck(strike, 'Again, after the purchase.'),
+      ...staged.whole,
+      ...endingOf(after, strike),
+    },
+    resultsBeat('After the purchase', 'With it', after),
+  ];
+};
+
+/** `today` is `strike` on the setup, and `bought` the same after the first purchase, if there is one. */
+export const continuityStory = (
+  table: Continuity,
+  strike: Strike,
+  today: StrikeFile,
+  bought: StrikeFile | null,
+): StoryInput => {
+  const [open, proposal] = [stageStrike(today), bought && stageStrike(bought)];
+  const title = `Continuity: ${table.name}`;
+  const closing = {
+    title: 'Assumptions',
+    screen: 'Only a real test can confirm these times.',
+    table: assumptionsBoard(table),
+    say: notes(paperLeadOf(table).headline, `Ransomware: ${ATTACK_CAVEAT}`),
+  };
+  return {
+    format: STORY_FORMAT,
+    title: title.length <= MAX_TITLE ? title : 'Our continuity plan',
+    takes: '5 minutes',
+    audience: 'Those who answer for the business',
+    shows: 'How long each service is down after a disaster, and what to buy first',
+    datacenter: 'today.json',
+    plain: true,
+    beats: [
+      {
+        title: 'Today',
+        screen: `We run ${formatQuantity(table.services.length, 'service')} on ${formatQuantity(table.machines, 'machine')}.`,
+        say: 'A service is what people do, such as taking orders. We simulated four failures, and the recovery from each.',
+      },
+      resultsBeat('Results', 'Today', table),
+      ...disasterBeats(table, strike, open),
+      ...(proposal ? purchaseBeats(table, table.purchases[0], strike, proposal) : []),
+      ...(table.assumptions.length > 0 ? [closing] : []),
+    ],
+    files: { 'today.json': open.datacenter, ...(proposal && { 'purchase.json': proposal.datacenter }) },
+  };
+};

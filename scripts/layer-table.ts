@@ -121,6 +121,10 @@ export const LAYERS: Record<string, Layer> = {
     paths: ['plan/cost/worker', 'plan/inventory-facts/worker'],
     imports: ['pool', 'risks', 'what-if', 'years', 'inventory', 'setup', 'scenario', 'engine', 'domain'],
   },
+  continuity: {
+    paths: ['plan/continuity/worker'],
+    imports: ['pool', 'cost', 'risks', 'what-if', ...PLAYING],
+  },
   assessment: {
     paths: ['plan/assessment/worker'],
     imports: ['pool', 'cost', 'files', 'scenario', 'tables', 'domain'],
@@ -174,6 +178,7 @@ export const LAYERS: Record<string, Layer> = {
       'years',
       'risks',
       'cost',
+      'continuity',
       'assessment',
       'inventory',
       'story',
@@ -210,6 +215,8 @@ export const LAYERS: Record<string, Layer> = {
       'years',
       'risks',
       'cost',
+      'continuity',
+      'setup',
       'inventory',
       'story',
       'drill',

@@ -100,7 +100,9 @@ export function DesignTable({
                   name="lostWorkMinutes"
                   {...{ decision, controls }}
                 />
-                <small>Downtime allowed</small>
+                <small>
+                  Downtime allowed{decision.hasOwnTargets && ', unless a service has its own targets'}
+                </small>
               </div>
             )}
           </td>

@@ -1,7 +1,6 @@
 /** Judges what a failure does to a service by that service's targets, and finds the worst failure of a kind. */
 import { sumOf } from '../../../lib/format/numbers.ts';
 import { FAILURE_KINDS, type FailureKind } from '../../../simulation/domain/runbook/runbook.ts';
-import type { Service } from '../../../simulation/domain/services/service.ts';
 import type { TargetName, Targets } from '../../../simulation/domain/targets/targets.ts';
 import { MINUTE, YEAR_MS, type SimMs } from '../../../simulation/domain/units.ts';
 import type {
@@ -15,32 +14,25 @@ import type {
   Strike,
   Verdict,
 } from './table.ts';
-
-type OwnTargets = Pick<Service, 'downtimeMinutes' | 'lostWorkMinutes'>;
+import { targetFor, type OwnTargets } from '../../cost/model/own-targets.ts';
 
 /** Cost has no row for an attack. Like a fire, it takes the whole site. */
-const TARGET_OF: Record<FailureKind, TargetName> = {
+const TARGET_OF = {
   host: 'hostMinutes',
   array: 'storageMinutes',
   site: 'siteMinutes',
   ransomware: 'siteMinutes',
-};
+} as const satisfies Record<FailureKind, TargetName>;
 
-const inMs = (minutes: number | null = null): SimMs | null => (minutes === null ? null : minutes * MINUTE);
+const inMs = (minutes: number | null): SimMs | null => (minutes === null ? null : minutes * MINUTE);
 
-export const hasOwnTargets = ({ downtimeMinutes, lostWorkMinutes }: OwnTargets): boolean =>
-  (downtimeMinutes ?? lostWorkMinutes) !== undefined;
-
-/** A service without any target of its own has those of Cost, where an accepted risk also accepts its lost work. */
 export const allowedFor = (
   service: OwnTargets,
   failure: FailureKind,
   targets: Targets | undefined,
 ): Allowed => {
-  if (hasOwnTargets(service))
-    return { downtimeMs: inMs(service.downtimeMinutes), lostWorkMs: inMs(service.lostWorkMinutes) };
-  const downtimeMs = inMs(targets?.[TARGET_OF[failure]]);
-  return { downtimeMs, lostWorkMs: downtimeMs === null ? null : inMs(targets?.lostWorkMinutes) };
+  const { minutes, lostWorkMinutes } = targetFor(service, TARGET_OF[failure], targets);
+  return { downtimeMs: inMs(minutes), lostWorkMs: inMs(lostWorkMinutes) };
 };
 
 const exceeds = (ms: SimMs | null, allowedMs: SimMs | null): boolean =>

@@ -9,8 +9,9 @@ import {
   withServiceRows,
 } from '../../../simulation/domain/setup/service-rows.ts';
 import { freeName } from '../../../simulation/what-if/changes/edit.ts';
-import { allowedFor, hasOwnTargets } from '../model/judge.ts';
+import { allowedFor } from '../model/judge.ts';
 import type { ServiceRow } from '../model/table.ts';
+import { hasOwnTargets } from '../../cost/model/own-targets.ts';
 
 /** Returns one service for the machines that have no known role, as in an import. It is down while any of them is. */
 const placeholderIn = (setup: Scenario): ScenarioService | undefined => {

@@ -48,11 +48,10 @@ export const lostWorkSentence = ({ lostWorkMs }: FailureOutcome): string => {
 };
 
 /** Completes a sentence about a failure after which machines have no copy. */
-export const noWayBackText = ({ machines }: FailureOutcome): string =>
-  `no way back for ${formatQuantity(machines, 'machine')}`;
+export const noWayBackText = ({ machines, service }: FailureOutcome & { service?: string }): string =>
+  `no way back for ${service ?? formatQuantity(machines, 'machine')}`;
 
-/** The second line of a cell. */
-export const noteText = ({
+const detailText = ({
   lostWorkMs,
   note,
   overload,
@@ -64,6 +63,10 @@ export const noteText = ({
   lostWorkMs > 0 && !overload && !isUpperBound && !lacksStore
     ? `loses ${lostWorkText(lostWorkMs)}`
     : (note ?? excess?.note ?? (keepsData ? 'keeps data' : null));
+
+/** The second line of a cell. It begins with the service that decides, if services are judged. */
+export const noteText = (outcome: FailureOutcome & { service?: string }): string | null =>
+  [outcome.downtimeMs !== 0 && outcome.service, detailText(outcome)].filter(Boolean).join(', ') || null;
 
 /** As the subject or object of a sentence. */
 export const FAILURE_PHRASES: Record<FailureKind, string> = {

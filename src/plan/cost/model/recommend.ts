@@ -2,7 +2,7 @@
 
 import type { Inquiry } from '../../inventory-facts/model/inquiry.ts';
 import { MINUTE } from '../../../simulation/domain/units.ts';
-import { type OutcomeCells, outcomeCellsOf, missedTargetsIn } from './judge.ts';
+import { type JudgedOutcome, type OutcomeCells, outcomeCellsOf, missedTargetsIn } from './judge.ts';
 import { isStillDue } from './still-due.ts';
 import {
   replacesHosts,
@@ -186,6 +186,9 @@ const shownOf = (
   return columns.filter((one) => !dropped.includes(one));
 };
 
+const missesMore = ({ missedServices = [] }: JudgedOutcome, today: JudgedOutcome): boolean =>
+  missedServices.some((name) => !today.missedServices?.includes(name));
+
 /** Only an owner can retire hosts, and none would do so to miss a further target, or to wait too long for a repair. */
 const isWorthComparing = (
   { design, missed, cells }: DesignColumn,
@@ -195,13 +198,15 @@ const isWorthComparing = (
   !isSmaller(design.source) ||
   (alreadyOwned &&
     targets !== null &&
-    missed.every((row) => yours.missed.includes(row)) &&
+    missed.every((row) => yours.missed.includes(row) && !missesMore(cells[row]!, yours.cells[row]!)) &&
     (!missed.includes('host') || (cells.host!.status === 'missed' && cells.host!.assumed.length === 0)));
 
 const stepFor = (ms: number | null): number | null =>
   TARGET_STEPS.find((minutes) => ms !== null && minutes * MINUTE >= ms) ?? null;
 
-const attainableBy = ({ cells, missed }: DesignColumn): Partial<Targets> => {
+/** The targets of a service are eased in Setup, not here. */
+const attainableBy = ({ cells, missed }: DesignColumn): Partial<Targets> | null => {
+  if (missed.some((row) => cells[row]!.target.isOwn)) return null;
   const eased: Partial<Targets> = {};
   for (const row of missed) {
     const { downtimeMs, isTooLong, isTooFull, excess } = cells[row]!;
@@ -247,10 +252,10 @@ export const contendersIn = ({ all, excluded }: Recommendation): DesignCandidate
 };
 
 /** Like `contendersIn`, for the recommended design alone. */
-export const favoritesIn = ({ all, targets }: Recommendation): DesignCandidate[] =>
+export const favoritesIn = ({ all, targets, hasOwnTargets }: Recommendation): DesignCandidate[] =>
   [bestOf(all)!, ...allUntestedIn(all)].flatMap(({ design, cells }) =>
     bestOf(all)!.missed.length > 0 ||
-    TARGET_ROWS.every((row) => cells[row] ?? targets?.[`${row}Minutes`] === null)
+    TARGET_ROWS.every((row) => cells[row] ?? (targets?.[`${row}Minutes`] === null && !hasOwnTargets))
       ? []
       : design,
   );

@@ -48,6 +48,18 @@ export const acceptedRisks = (
 ): AcceptedRisk[] =>
   TARGET_ROWS.flatMap((row) => {
     const [cell, title] = [column.cells[row]!, TARGET_ROW_LABELS[row]];
+    const whole = column.design.outcomes[row]!;
+    if (
+      cell.service &&
+      cell.status === 'met' &&
+      (whole.downtimeMs ?? Infinity) > 2 * cell.downtimeMs! &&
+      whole.assumed.length > 0
+    )
+      return {
+        title: `${title}, machines without a target`,
+        harm: harmText(whole, 0, result.currency),
+        otherwise: '',
+      };
     if (cell.status !== 'accepted' || cell.downtimeMs === 0) return [];
     const harm = harmText(cell, row === 'patching' ? 0 : cell.workingHours * workingHour, result.currency);
     return { title, harm, otherwise: cell.downtimeMs === null ? '' : otherwiseText(row, column, result) };

@@ -17,6 +17,7 @@ import {
   type BillLine,
 } from './table.ts';
 import { TARGET_ROWS } from '../../../simulation/domain/targets/targets.ts';
+import { formatQuantity } from '../../../lib/format/format.ts';
 
 const isReplacement = ({ design, bill }: DesignColumn): boolean =>
   design.source.kind === 'new' && Boolean(bill.perYearToday);
@@ -72,13 +73,31 @@ const NOTICEABLE = 5 * MINUTE;
 
 const waitsForSite = ({ assumed }: FailureOutcome): boolean => assumed.includes('siteDestroyedMinutes');
 
-const setbackText = (after: FailureOutcome, before: FailureOutcome): string | [] => {
+const isLonger = ({ downtimeMs: after }: FailureOutcome, { downtimeMs: before }: FailureOutcome): boolean =>
+  after !== null && before !== null && after > before + Math.max(NOTICEABLE, before / 10);
+
+const timesText = (after: FailureOutcome, before: FailureOutcome): string =>
+  `(${outcomeTimeText(after, '').toLowerCase()}, now ${outcomeTimeText(before, '').toLowerCase()})`;
+
+/** The worst machine hides that a service loses its replica, as long as another has none. */
+const serviceSetback = (phrase: string, after?: FailureOutcome, before?: FailureOutcome): string[] => {
+  const today = new Map(before?.services?.map(({ name, outcome }) => [name, outcome]));
+  const worse = after?.services?.filter(
+    ({ name, outcome }) => today.has(name) && isLonger(outcome, today.get(name)!),
+  );
+  if (!worse?.length) return [];
+  const [{ name, outcome }] = worse;
+  const others = worse.length > 1 ? `, and ${formatQuantity(worse.length - 1, 'other service')}` : '';
+  return [`${name} after ${phrase} ${timesText(outcome, today.get(name)!)}${others}`];
+};
+
+const setbackText = (after: FailureOutcome, before: FailureOutcome): string | string[] => {
   // The accepted risk or the target gives the figures.
   if (waitsForSite(after) && !waitsForSite(before)) return 'no second site';
-  if (after.downtimeMs === null || before.downtimeMs === null) return [];
-  return after.downtimeMs > before.downtimeMs + Math.max(NOTICEABLE, before.downtimeMs / 10)
-    ? `${FAILURE_PHRASES[after.kind]} (${outcomeTimeText(after, '').toLowerCase()}, now ${outcomeTimeText(before, '').toLowerCase()})`
-    : [];
+  const phrase = FAILURE_PHRASES[after.kind];
+  return isLonger(after, before)
+    ? `${phrase} ${timesText(after, before)}`
+    : serviceSetback(phrase, after, before);
 };
 
 /** A row shows only the worst machine, so one unclustered host hides that the clusters of an import lose their failover. */
@@ -124,6 +143,7 @@ export const setbacksOf = (chosen: DesignColumn, { yours }: Recommendation): str
           .flatMap((kind) => setbackText(chosen.design.outcomes[kind]!, yours.design.outcomes[kind]!))
           .slice(0, 1),
       ).concat(
+        serviceSetback('ransomware', chosen.design.outcomes.site?.attack, yours.design.outcomes.site?.attack),
         lostFailover(chosen, yours),
         lossText(chosen, yours),
         // For an import, today's number of copies may be a guess.

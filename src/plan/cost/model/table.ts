@@ -16,6 +16,7 @@ import type { FailureCase, CaseCell, RisksJob } from '../../risks/model/analysis
 import type { FixCandidate } from '../../../simulation/domain/replay/applied-change.ts';
 import type { InventoryGap } from '../../risks/model/gaps.ts';
 import type { TargetRow, RetainableAsset } from '../../../simulation/domain/targets/targets.ts';
+import type { OwnTargets } from './own-targets.ts';
 
 export const FAILURES = ['host', 'switch', 'storage', 'site', 'patching'] as const;
 export type FailureKind = (typeof FAILURES)[number];
@@ -66,11 +67,16 @@ export type FailureOutcome = {
   /** Completes "because …". With several clusters, `cluster` is the one that fails. */
   cause?: string;
   cluster?: string;
+  /** Only if the datacenter lists its services: the worst failure of this kind for each. */
+  services?: ServiceOutcome[];
   /** The outcome on VMware, where that can differ from the simulated one on Hyper-V. */
   onVmware?: FailureOutcome;
   /** What the player of Risks replays, with the design's job. Null if nothing in the design can fail this way. */
   shown: { failure: FailureCase; cell: CaseCell } | null;
 };
+
+/** `outcome` is that of a whole failure, with the downtime and the lost work of this service. */
+export type ServiceOutcome = OwnTargets & { name: string; outcome: FailureOutcome };
 
 export type FailureOutcomes = Record<FailureKind, FailureOutcome>;
 
@@ -277,6 +283,8 @@ export type DesignTable = {
   isComplete: boolean;
   /** Something is broken now, and the table describes the repaired datacenter. */
   isRepaired?: boolean;
+  /** Some service has targets of its own, which also apply where a risk is otherwise accepted. */
+  hasOwnTargets?: boolean;
   /** The backup stores that the user has not confirmed. */
   assumedStores?: Pick<BackupStore, 'everyHours' | 'restoreMBs'>[];
   /** Why a standard design or a fix could not be built. */

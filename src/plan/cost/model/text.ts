@@ -21,6 +21,7 @@ import {
 } from '../../../simulation/domain/targets/targets.ts';
 import { hasNoWayBack, replacesHosts, regroupingsOf } from './table.ts';
 import { upgradingText } from './upgrade.ts';
+import { setbacksOf } from './replacing.ts';
 
 export type CostVerdict = { headline: string; detail: string };
 
@@ -78,8 +79,9 @@ const paymentText = ({ bill: { now, perYear, perYearToday } }: DesignColumn, cur
 };
 
 /** Completes "No design …". */
-const unmetText = (cell: JudgedOutcome, row: TargetRow, { targets }: Recommendation): string => {
-  const [allowed, failure] = [targets![`${row}Minutes`], FAILURE_PHRASES[cell.kind]];
+const unmetText = (cell: JudgedOutcome, row: TargetRow): string => {
+  const [allowed, failure] = [cell.target.minutes, FAILURE_PHRASES[cell.kind]];
+  if (cell.service) return `meets the targets of every service after ${failure}`;
   if (!cell.isTooLong) return `survives ${failure} with so little lost work`;
   if (row === 'patching')
     return `can be patched ${allowed === 0 ? 'without downtime' : `within ${targetText(allowed)}`}`;
@@ -95,10 +97,11 @@ const impactText = (cell: JudgedOutcome, all: number): string => {
   if (cell.lacksStore) return `${failure} would destroy machines that have no backup store`;
   if (hasNoWayBack(cell)) return `${failure} would leave ${noWayBackText(cell)}, because ${cell.cause}`;
   if (cell.downtimeMs === null) return `the result of ${failure} is unknown`;
-  if (!cell.isTooLong) return `${failure} would cost ${roundedTimeText(cell.lostWorkMs)} of work`;
+  if (!cell.isTooLong)
+    return `${failure} would cost ${cell.service ? `${cell.service} ` : ''}${roundedTimeText(cell.lostWorkMs)} of work`;
   const [where, time] = [cell.cluster ? ` of ${cell.cluster}` : '', outcomeTimeText(cell, 'about ')];
   if (cell.overload) return `${failure} would overload the processors${where} for ${time}`;
-  const machines = cell.machines >= all ? 'all machines' : `machines${where}`;
+  const machines = cell.service ?? (cell.machines >= all ? 'all machines' : `machines${where}`);
   return `${failure} would stop ${machines} for ${time}${cell.cause ? `, because ${cell.cause}` : ''}`;
 };
 
@@ -116,7 +119,7 @@ const noDesign = (closest: DesignColumn, result: Recommendation): CostVerdict =>
   const row = closest.missed.find(failsAlike);
   const cell = closest.cells[row ?? closest.missed[0]]!;
   return {
-    headline: `No design${withRetainedText(result, 'your')} ${row ? unmetText(cell, row, result) : 'meets all your targets'}.`,
+    headline: `No design${withRetainedText(result, 'your')} ${row ? unmetText(cell, row) : 'meets all your targets'}.`,
     detail: `With ${closest.design.phrase}, ${impactText(cell, result.machines)}.`,
   };
 };
@@ -260,11 +263,13 @@ export const costVerdictOf = (result: Recommendation): CostVerdict => {
   const isFinal = findOutFor(result).length === 0;
   const upgrading = isAboutVmware(result) ? '' : upgradingText(recommended.bill);
   const { closes } = recommended.design.steps;
+  const setbacks = isFinal && result.isComplete ? setbacksOf(recommended, result) : [];
   return {
     headline: isFinal ? headlineOf(recommended, result) + upgrading : soFarText(recommended, result),
     detail: sentences(
       result.alreadyOwned && closes && `This closes ${closes}.`,
       (isFinal ? paymentText(recommended, currency) : openText(result)) + acceptedText(recommended),
+      setbacks.length > 0 && `Worse than now: ${setbacks.join('; ')}.`,
     ),
   };
 };

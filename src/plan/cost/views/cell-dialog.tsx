@@ -25,7 +25,7 @@ export type ShownFailure = NonNullable<FailureOutcome['shown']> & {
 
 export type ChosenCell = Pick<ComparedDesigns, 'job' | 'money'> & {
   column: DesignColumn;
-  outcome: FailureOutcome;
+  outcome: FailureOutcome & { service?: string };
 };
 
 type CellDialogProps = ChosenCell & {
@@ -34,15 +34,16 @@ type CellDialogProps = ChosenCell & {
   onClose: () => void;
 };
 
-const resultText = (outcome: FailureOutcome): string => {
-  const { downtimeMs, machines, note } = outcome;
+const resultText = (outcome: ChosenCell['outcome']): string => {
+  const { downtimeMs, machines, note, service } = outcome;
   const cause = note ? ` (${note})` : '';
   if (downtimeMs === null) return `the result is unknown${cause}`;
   if (hasNoWayBack(outcome)) return `${noWayBackText(outcome)}, because ${outcome.cause}`;
   if (outcome.overload)
     return `the virtual machines restart, but overload the processors for ${outcomeTimeText(outcome, 'about ')}${cause}`;
-  if (downtimeMs === 0) return `no virtual machine goes down${cause}`;
-  return `${formatQuantity(machines, 'virtual machine')} down for ${outcome.assumed.length > 0 ? 'about' : 'up to'} ${roundedTimeText(downtimeMs)}${cause}`;
+  if (downtimeMs === 0)
+    return `no ${service ? 'service with a target' : 'virtual machine'} goes down${cause}`;
+  return `${service ?? formatQuantity(machines, 'virtual machine')} down for ${outcome.assumed.length > 0 ? 'about' : 'up to'} ${roundedTimeText(downtimeMs)}${cause}`;
 };
 
 export function CellDialog({ job, money, column, outcome, draw, onAssumptions, onClose }: CellDialogProps) {

@@ -27,6 +27,7 @@ import type { Testbed } from '../../risks/worker/testbed.ts';
 import { backupIntervalMs, freshestStoreOf } from '../../years/worker/lost-data.ts';
 import { type FailureOutcome, NO_WAY_BACK } from '../model/table.ts';
 import { hoursLostIn } from './hours-lost.ts';
+import { byRecoveredService } from './by-service.ts';
 
 type Figures = Partial<FailureOutcome>;
 
@@ -118,13 +119,14 @@ export const attackOutcome = (testbed: Testbed, unharmed: FailureOutcome): Failu
   const { world } = testbed;
   if (checkFault(world, ATTACK) !== null) return undefined;
   const lost = lostToAttack(testbed);
-  if (lost === 0)
-    return { ...unharmed, assumed: ['containHours'], ...figuresOf(world, recoveryFrom(testbed, ATTACK), 0) };
   const hasStores = Object.keys(world.stores).length > 0;
-  return {
-    ...unharmed,
-    ...(hasStores ? withoutCopy(lost, 'no backup is offline or immutable') : withoutStore(0)),
-  };
+  const ofLost = hasStores ? withoutCopy(lost, 'no backup is offline or immutable') : withoutStore(0);
+  // Only a play says which services come back without the lost machines.
+  if (lost > 0 && !world.services) return { ...unharmed, ...ofLost };
+  const recovery = recoveryFrom(testbed, ATTACK);
+  const figures: Figures =
+    lost > 0 ? ofLost : { assumed: ['containHours'], ...figuresOf(world, recovery, 0) };
+  return byRecoveredService(world, { ...unharmed, ...figures }, recovery);
 };
 
 /**
@@ -142,7 +144,12 @@ export const ofUnsimulatedDisks = (world: World, exposed: readonly Vm[]): Figure
       return { name: vm.name, downtimeMs, lostWorkMs: store.everyHours * HOUR };
     });
   });
-  const recovery = { machines, applications: [], lacksStore: Object.keys(world.stores).length === 0 };
+  const recovery = {
+    machines,
+    applications: [],
+    services: [],
+    lacksStore: Object.keys(world.stores).length === 0,
+  };
   return {
     assumed: ['localDisksMinutes'],
     machines: exposed.length,

@@ -30,6 +30,7 @@ import { busyIn } from './load.ts';
 import { patch } from './patching.ts';
 import { exceededLimitIn } from './limits.ts';
 import { analysisOf, verdictsOnVmware } from './on-vmware.ts';
+import { byService, forAllServices } from './by-service.ts';
 
 type Shown = NonNullable<FailureOutcome['shown']>;
 
@@ -133,16 +134,18 @@ const readerOf = (testbed: Testbed, kind: FailureKind) => {
       shown,
     };
     const withLosses = withLostData(testbed, outcome, repair);
-    return busy > 1 && Number.isFinite(withLosses.downtimeMs)
-      ? {
-          ...withLosses,
-          downtimeMs: Math.max(longestMs, repairMs),
-          assumed: [repair],
-          overload: busy,
-          cause: 'the other nodes lack cores',
-          note: `${formatPercent(busy)} busy`,
-        }
-      : withLosses;
+    const whole =
+      busy > 1 && Number.isFinite(withLosses.downtimeMs)
+        ? {
+            ...withLosses,
+            downtimeMs: Math.max(longestMs, repairMs),
+            assumed: [repair],
+            overload: busy,
+            cause: 'the other nodes lack cores',
+            note: `${formatPercent(busy)} busy`,
+          }
+        : withLosses;
+    return byService(world, whole, { repair, reaction });
   };
 };
 
@@ -203,8 +206,9 @@ const stayingOnVmware = (
     if (survives === false && played.some(({ assumed }) => assumed.length > 0)) return played;
     return cases.map((one): FailureOutcome => {
       // The player could show only what happens on Hyper-V.
+      const { services: _, ...ofMachines } = read(one);
       const outcome = {
-        ...read(one),
+        ...ofMachines,
         shown: played.some(({ shown }) => shown!.cell === one.cell) ? one : null,
       };
       if (survives || outcome.assumed.length > 0) return outcome;
@@ -285,7 +289,9 @@ const worstIn = (
   isOnVmware: boolean,
 ): FailureOutcome => {
   const played = worstOutcomeOf([...each.toSorted((a, b) => b.machines - a.machines), unharmed(kind)]);
-  const worst = { ...played, ...beyondPlay(testbed, played, isOnVmware) };
+  const beyond = beyondPlay(testbed, played, isOnVmware);
+  const isOfAll = kind !== 'patching' && (Object.keys(beyond).length > 0 || !played.services);
+  const worst = isOfAll ? forAllServices(testbed.world, { ...played, ...beyond }) : { ...played, ...beyond };
   if (kind === 'switch') return worstOutcomeOf([worst, ...singleLinkOutcomes(testbed, isOnVmware)]);
   const excess =
     kind === 'host' && !worst.assumed.includes('serverStopsMinutes') && exceededLimitIn(testbed, isOnVmware);

@@ -43,6 +43,8 @@ import { playing } from './outcomes.ts';
 import { OwnParts } from './own-parts.ts';
 import { regroupedFile, regroupingsFor } from './regrouping.ts';
 import { fixCandidateText } from '../../risks/model/risk-text.ts';
+import { hasOwnTargets } from '../model/own-targets.ts';
+import { isServicePresent } from '../../../simulation/engine/business/services/defined.ts';
 
 /** One datacenter, which stands for two designs if it can stay on VMware. */
 type Entry = BuiltDesign & {
@@ -105,7 +107,10 @@ export class DesignComparison {
   readonly #setup: Scenario;
   readonly #open: BuiltDesign;
   readonly #baseline: Baseline;
-  readonly #facts: Pick<DesignTable, 'demand' | 'licenses' | 'isRepaired' | 'assumedStores'>;
+  readonly #facts: Pick<
+    DesignTable,
+    'demand' | 'licenses' | 'isRepaired' | 'assumedStores' | 'hasOwnTargets'
+  >;
   readonly #build: ReturnType<typeof builderFor>;
   readonly #entries: Entry[] = [];
   readonly #leftOut = new Set<string>();
@@ -134,6 +139,7 @@ export class DesignComparison {
       demand: demandIn(world, imported),
       licenses: ownedLicenseText(baseline.owned, baseline.pricing),
       isRepaired,
+      hasOwnTargets: world.services?.some((it) => isServicePresent(it) && hasOwnTargets(it)),
       assumedStores: Object.values(world.stores).flatMap(({ assumed, everyHours, restoreMBs }) =>
         assumed ? { everyHours, restoreMBs } : [],
       ),

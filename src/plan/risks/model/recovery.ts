@@ -14,6 +14,8 @@ export type DisasterRecovery = {
   /** Those that go down, in the order of the datacenter. */
   machines: RecoveredItem[];
   applications: RecoveredItem[];
+  /** All services, also those that stay available. */
+  services: RecoveredItem[];
   /**
    * Machines need a backup, and the datacenter names no store, as a file from before the stores does. They are then not
    * judged, because the company probably has a backup.

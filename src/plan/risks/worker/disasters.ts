@@ -26,7 +26,10 @@ const outcomeOf = ({ world, chance }: Struck, fault: Fault): DisasterOutcome => 
   return outcome;
 };
 
-const recoveryIn = (world: World, { machines, applications }: DisasterOutcome): DisasterRecovery => {
+const recoveryIn = (
+  world: World,
+  { machines, applications, services }: DisasterOutcome,
+): DisasterRecovery => {
   const hit = machines.filter(({ vm, downtimeMs }) => downtimeMs !== 0 && isServing(world.vms[vm]));
   return {
     machines: hit.map(({ vm, downtimeMs, worstLostWorkMs }) => ({
@@ -37,6 +40,11 @@ const recoveryIn = (world: World, { machines, applications }: DisasterOutcome): 
     applications: applications.flatMap(({ guestCluster, downtimeMs }) =>
       downtimeMs === 0 ? [] : { name: world.guestClusters[guestCluster].name, downtimeMs, lostWorkMs: 0 },
     ),
+    services: services.map(({ name, downtimeMs, worstLostWorkMs }) => ({
+      name,
+      downtimeMs,
+      lostWorkMs: worstLostWorkMs,
+    })),
     lacksStore:
       Object.keys(world.stores).length === 0 &&
       hit.some((it) => it.lostWorkMs === null || it.by === 'reinstall'),

@@ -86,7 +86,7 @@ export const targetsTable = ({ today, chosen, decision }: Outline): Table => {
       return {
         label: TARGET_ROW_LABELS[row],
         values: [
-          allowed === null ? 'Any' : targetText(allowed),
+          chosen.column.cells[row]!.service ? 'By service' : allowed === null ? 'Any' : targetText(allowed),
           ...designs.map(({ column }) => outcomeCellText(column.cells[row]!)),
         ],
       };

@@ -4,7 +4,7 @@ import { rivalOf } from '../../../plan/cost/model/alternatives.ts';
 import { lostWorkSentence, targetText, roundedTimeText } from '../../../plan/cost/model/cell-text.ts';
 import { orderHeadline } from '../../../plan/cost/model/order.ts';
 import { acceptedRisks, needsOnCall, untargetedRisks } from '../../../plan/cost/model/remaining.ts';
-import { hasNoWayBack, targetRowOf, type FailureKind } from '../../../plan/cost/model/table.ts';
+import { hasNoWayBack, type FailureKind } from '../../../plan/cost/model/table.ts';
 import { TARGET_ROWS } from '../../../simulation/domain/targets/targets.ts';
 import { decisionOf, easingText, costVerdictOf, type Decision } from '../../../plan/cost/model/text.ts';
 import { sentences } from '../../../simulation/domain/diagnosis/wording.ts';
@@ -115,8 +115,7 @@ const failureBeat = (
   { name, outcome }: Contender,
   { failure }: StagedDesign,
 ): Omit<Beat, 'title'> => {
-  const { targets, currency } = outline.decision;
-  const allowed = targets![`${targetRowOf(outcome.kind)}Minutes`];
+  const [{ currency }, allowed] = [outline.decision, outcome.target.minutes];
   const [loss, effects] = [outageLossText(outcome, outline), effectTexts(outcome)];
   const sentence = effects
     .map((effect) => `${name}: ${effect}.`)

@@ -22,6 +22,7 @@ import { Clusters, MAX_CLUSTERS } from './clusters.tsx';
 import { PaperPage } from '../../../../console/components/paper/page.tsx';
 import { PaperFigures, Table } from '../../../../console/components/paper/table.tsx';
 import { useWordLimit, type SignedTexts } from './word-limit.ts';
+import { appliedTargetText } from '../../model/judge.ts';
 
 type Chosen = { decision: Recommendation; column: DesignColumn; targetsAssumed?: boolean };
 
@@ -51,7 +52,7 @@ function TargetsMet({ decision, column: { cells } }: Chosen) {
               <Icon name="check" />
               {TARGET_ROW_LABELS[row]}
             </th>
-            <td>{targetText(targets[`${row}Minutes`])}</td>
+            <td>{appliedTargetText(cells[row]!)}</td>
             <td>
               <b>{outcomeTimeText(cells[row]!, 'about ')}</b>
               {basisText(cells[row]!)}

@@ -34,13 +34,13 @@ export const caseIndexOfTarget = (
   return kind !== 'patching' && cells[place] ? place : null;
 };
 
-const impactText = (outcome: FailureOutcome): string => {
+const impactText = (outcome: TargetResult['outcome']): string => {
   const { downtimeMs, lostWorkMs, note } = outcome;
   if (downtimeMs === null) return `The result is unknown${note ? `: ${note}` : ''}.`;
   if (hasNoWayBack(outcome)) return `There is ${noWayBackText(outcome)}, because ${outcome.cause}.`;
-  if (downtimeMs === 0) return 'No machine goes down.';
+  if (downtimeMs === 0) return `No ${outcome.service ? 'service with a target' : 'machine'} goes down.`;
   const lost = lostWorkMs > 0 ? `, and up to ${roundedTimeText(lostWorkMs)} of work is lost` : '';
-  return `The longest outage lasts ${outcomeTimeText(outcome, 'about ')}${lost}.${outcome.keepsData ? ' The array keeps its data.' : ''}`;
+  return `${outcome.service ? `${outcome.service} is down for` : 'The longest outage lasts'} ${outcomeTimeText(outcome, 'about ')}${lost}.${outcome.keepsData ? ' The array keeps its data.' : ''}`;
 };
 
 const headingOf = ({ outcome: { kind, shown }, tile }: TargetResult): string => {

@@ -9,7 +9,7 @@ import { termText } from '../../../../simulation/domain/business-figures/plan-te
 import { outcomeTimeText, targetText, roundedTimeText } from '../../../cost/model/cell-text.ts';
 import { judgeOutcome, type JudgedOutcome, type TargetStatus } from '../../../cost/model/judge.ts';
 import type { Recommendation } from '../../../cost/model/recommend.ts';
-import { FAILURES, targetRowOf, regroupingsOf, type FailureKind } from '../../../cost/model/table.ts';
+import { FAILURES, regroupingsOf, type FailureKind } from '../../../cost/model/table.ts';
 import { costVerdictOf, withRetainedText } from '../../../cost/model/text.ts';
 import { upgradeIn } from '../../../cost/model/upgrade.ts';
 import { isSingle, type CaseKind } from '../analysis.ts';
@@ -51,17 +51,20 @@ const figureOf = (outcome: JudgedOutcome): string => {
 
 const aimOf = (outcome: JudgedOutcome, result: Recommendation): TargetResult => {
   const { kind, status, isTooLong, losesTooMuch, lostWorkMs } = outcome;
-  const allowed = result.targets![`${targetRowOf(kind)}Minutes`];
+  const { minutes, lostWorkMinutes } = outcome.target;
   const offer = status === 'missed' ? offerFor(kind, result) : null;
   const part = PARTS.find((it) => it === outcome.shown?.failure.kind);
   const isOfWork = losesTooMuch && !isTooLong;
-  const target = targetText(isOfWork ? result.targets!.lostWorkMinutes : allowed).toLowerCase();
+  const target = targetText(isOfWork || minutes === null ? lostWorkMinutes : minutes).toLowerCase();
   const tile: RiskTileData = {
     ...NAMES[kind],
     ...(part && outcome.downtimeMs !== 0 && { title: TITLES[part] }),
     state: STATES[status],
     figure: isOfWork ? `Loses ${roundedTimeText(lostWorkMs)}` : figureOf(outcome),
-    note: allowed === null ? 'Accepted' : `Target ${target}`,
+    note:
+      status === 'accepted'
+        ? 'Accepted'
+        : `${outcome.service ? `${outcome.service}: target` : 'Target'} ${target}`,
     place: null,
   };
   return { tile, outcome, offer };

@@ -19,6 +19,7 @@ export const planDialogs: DialogRows<PlanDialog> = {
 export const plan: Slots<PlanDialog> = {
   views: {
     'weak-points': lazyComponent(async () => (await import('./risks/risks.tsx')).Risks),
+    continuity: lazyComponent(async () => (await import('./continuity/continuity.tsx')).Continuity),
     cost: lazyComponent(async () => (await import('./cost/cost.tsx')).Cost),
     assessment: lazyComponent(async () => (await import('./assessment/assessment.tsx')).Assessment),
   },

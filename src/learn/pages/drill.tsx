@@ -18,7 +18,7 @@ import { SaveResult } from './trainer/save-result.tsx';
 import { useDrillExtras } from '../views/drill/use-drill-extras.ts';
 
 /** A drill hides what these views show, or has nothing to do with it. */
-const PLANNING_VIEWS: readonly ViewName[] = ['weak-points', 'cost', 'assessment'];
+const PLANNING_VIEWS: readonly ViewName[] = ['weak-points', 'continuity', 'cost', 'assessment'];
 
 export function DrillSide({ route, go, files, onOpen, onLeave }: SideProps & { onLeave: () => void }) {
   const drill = useDatacenter(({ exercise }) => (exercise?.kind === 'drill' ? exercise : null));

@@ -3,7 +3,7 @@ import type { WhatIf } from './comparison-player.ts';
 
 export type StartWhatIf = () => WhatIf;
 
-type State<T> = { progress: number } | { value: T } | { error: Error };
+export type WhatIfState<T> = { progress: number } | { value: T } | { error: Error };
 
 /** Delays every question but the first, so that nothing runs for options that the user skips past with the arrow keys. */
 const SETTLE_MS = 200;
@@ -13,9 +13,9 @@ export const useWhatIf = <Session extends Pick<WhatIf, 'close'>, T>(
   start: () => Session,
   key: string,
   work: (whatIf: Session, onProgress: (fraction: number) => void) => Promise<T>,
-): State<T> & { retry: () => void } => {
+): WhatIfState<T> & { retry: () => void } => {
   const [attempt, setAttempt] = useState(0);
-  const [known, setKnown] = useState<{ id: string; state: State<T> } | null>(null);
+  const [known, setKnown] = useState<{ id: string; state: WhatIfState<T> } | null>(null);
   const id = `${attempt} ${key}`;
   const [firstId] = useState(id);
   const settleMs = id === firstId ? 0 : SETTLE_MS;
@@ -23,7 +23,7 @@ export const useWhatIf = <Session extends Pick<WhatIf, 'close'>, T>(
   useEffect(() => {
     const whatIf = start();
     let isCurrent = true;
-    const report = (state: State<T>) => isCurrent && setKnown({ id, state });
+    const report = (state: WhatIfState<T>) => isCurrent && setKnown({ id, state });
     const timer = setTimeout(() => {
       begin(whatIf, (progress) => report({ progress })).then(
         (value) => report({ value }),

@@ -199,6 +199,7 @@ export const iconShapes = {
   ),
   add: <path d="M8 2.5v11M2.5 8h11" strokeWidth="2" />,
   remove: <path d="m3.5 3.5 9 9M12.5 3.5l-9 9" strokeWidth="2" />,
+  pencil: <path d="m2.5 13.5.8-3.3 7.9-7.9 2.5 2.5-7.9 7.9zM9.7 3.8l2.5 2.5" />,
   check: <path d="m3 8.5 3.5 3.5L13 4.5" strokeWidth="2" />,
   power: <path d="M8 1.8v5.4M4.6 3.8a5.5 5.5 0 1 0 6.8 0" strokeWidth="1.6" />,
   running: <path d="M5 3.6v8.8L12.4 8z" {...solid} />,

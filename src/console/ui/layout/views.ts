@@ -68,6 +68,14 @@ const ROWS = [
     entry: 'Jobs and Events',
   },
   { name: 'weak-points', title: 'Risks', key: 'W', icon: 'chart', manual: 'weak-points.html', entry: 'Plan' },
+  {
+    name: 'continuity',
+    title: 'Continuity',
+    key: 'N',
+    icon: 'chart',
+    manual: 'continuity.html',
+    entry: 'Plan',
+  },
   { name: 'cost', title: 'Cost', key: 'C', icon: 'chart', manual: 'cost.html', entry: 'Plan' },
   { name: 'assessment', title: 'Assessment', key: 'A', icon: 'columns', manual: 'assessment.html' },
   {

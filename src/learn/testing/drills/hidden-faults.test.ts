@@ -167,7 +167,9 @@ describe.each(FAULT_KINDS)('given the fault %s in a drill', (kind) => {
     // A cluster that loses all of its nodes stops in the same instant, which anyone can see.
     const isOfStop = (field: string) =>
       (kind === 'sitePowerLoss' || kind === 'siteDestroyed') &&
-      /^(clusters\.(component|down)|groups\.(owner|because)|resources\.(state|since|because|wanted))/.test(field);
+      /^(clusters\.(component|down)|groups\.(owner|because)|resources\.(state|since|because|wanted))/.test(
+        field,
+      );
     expect([...new Set(changedByInjecting(kind))].filter((field) => !isOfStop(field))).toEqual([]);
   });
 

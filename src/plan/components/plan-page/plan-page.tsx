@@ -1,5 +1,5 @@
 /**
- * The frame of the Risks and Cost pages. It has no Actions pane: Report is a button, and all other actions are in the
+ * The frame of the pages of Plan. It has no Actions pane: Report is a button, and all other actions are in the
  * More menu.
  */
 import { use, useEffect, useRef, type ReactNode } from 'react';
@@ -19,7 +19,7 @@ const ActionsSheet = lazyComponent(
 );
 
 type PlanPageProps = {
-  title: 'Risks' | 'Cost';
+  title: 'Risks' | 'Continuity' | 'Cost';
   onReport: () => void;
   /** The entries of the More menu that precede Manual. */
   more: readonly Action[];

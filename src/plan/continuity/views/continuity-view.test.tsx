@@ -1,0 +1,101 @@
+import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
+import { readFileSync } from 'node:fs';
+import { useState } from 'react';
+import { afterEach, expect, it, vi } from 'vitest';
+import { openConsole } from '../../../console/features/faults/testing/console.tsx';
+import type { SetupStart } from '../../../console/features/setup/editor.ts';
+import type { Scenario } from '../../../simulation/domain/scenario.ts';
+import { setupOf } from '../../../simulation/replay/setup/setup-of.ts';
+import { parseScenarioText } from '../../../simulation/scenario/parse.ts';
+import { once } from '../../../testing/once.ts';
+import type { PlayContinuity } from '../model/table.ts';
+import { tableOf } from '../worker/testing/tables.ts';
+import { ContinuityView } from './continuity-view.tsx';
+
+afterEach(cleanup);
+
+const read = parseScenarioText(readFileSync('public/datacenters/wholesaler.json', 'utf8'));
+if (!read.ok) throw new Error(read.problems[0].reason);
+const WHOLESALER = read.scenario;
+
+const nothing = () => null;
+const playWholesaler: PlayContinuity = async () => once('continuity of the view', () => tableOf(WHOLESALER));
+
+const opened = (scenario: Scenario, playOnce = playWholesaler, firstTab: string | null = null) => {
+  const console = openConsole(scenario);
+  const setup = () => setupOf(console.engine.world, scenario);
+  const [play, onSetup] = [vi.fn<PlayContinuity>(playOnce), vi.fn<(start: SetupStart) => void>()];
+  const source = { readSetup: async () => setup(), play };
+  function Page() {
+    const [tab, onTab] = useState(firstTab);
+    const props = {
+      tab,
+      onTab,
+      source,
+      onSetup,
+      drawWatched: nothing,
+      onReport: nothing,
+      onPresent: nothing,
+    };
+    return <ContinuityView {...props} goTo={() => onTab(null)} />;
+  }
+  console.render(<Page />);
+  return { setup, play, onSetup };
+};
+
+const cellsOf = async (service: string) =>
+  within(await screen.findByRole('row', { name: new RegExp(`^${service}`) })).getAllByRole('cell');
+
+const enter = (field: HTMLElement, value: string) => {
+  fireEvent.change(field, { target: { value } });
+  fireEvent.blur(field);
+};
+
+it('given the wholesaler, when the first purchase has the focus, then the attack shows no copy becoming four days', async () => {
+  opened(WHOLESALER);
+  const afterAttack = async () => (await cellsOf('Picking')).at(-1)!.textContent;
+  const [first] = within(await screen.findByRole('region', { name: 'Purchases' })).getAllByRole('button');
+  expect(await afterAttack()).toBe('No copy loses all');
+  fireEvent.focus(first);
+  expect(await afterAttack()).toMatch(/^No copy loses all becomes ~4.days loses 24.h$/);
+  fireEvent.blur(first);
+  expect(await afterAttack()).toBe('No copy loses all');
+});
+
+it('given an owner and a number typed without a pause, then both are kept, also by a purchase, and nothing is played again', async () => {
+  const { setup, play, onSetup } = opened(WHOLESALER, playWholesaler, 'site');
+  enter((await screen.findAllByRole('textbox', { name: /^Owner/ }))[0], 'Night shift');
+  enter(screen.getAllByRole('textbox', { name: /^Phone/ })[0], '555-0110');
+  const contacts = [{ name: 'Night shift', phone: '555-0110' }];
+  await waitFor(() => expect(setup().runbook).toMatchObject({ contacts }));
+
+  fireEvent.click(screen.getByRole('button', { name: /All failures/ }));
+  fireEvent.click(within(screen.getByRole('region', { name: 'Purchases' })).getAllByRole('button')[0]);
+  const proposed = onSetup.mock.lastCall![0].propose!(setup());
+  expect(proposed.runbook).toMatchObject({ contacts });
+  expect(proposed.backupStores).toHaveLength(WHOLESALER.backupStores!.length + 1);
+  expect(play).toHaveBeenCalledOnce();
+});
+
+it('given a step without a text, then the dialog says so; a blocking one is stored, and the table is played again', async () => {
+  const { setup, play } = opened(WHOLESALER, playWholesaler, 'site');
+  fireEvent.click(await screen.findByRole('button', { name: /Add a step/ }));
+  const text = await screen.findByLabelText('Step');
+  fireEvent.submit(text);
+  expect(screen.getByRole('alert').textContent).toBe('Enter what must be done.');
+  enter(text, 'Evacuate');
+  enter(screen.getByLabelText('When'), 'blocking');
+  fireEvent.submit(text);
+  await waitFor(() => expect(play).toHaveBeenCalledTimes(2));
+  expect(setup().runbook?.steps).toEqual([
+    { text: 'Evacuate', minutes: 15, timing: 'blocking', failures: ['site'] },
+  ]);
+});
+
+it('given a run that fails, then its reason is shown, and Try again plays the table', async () => {
+  const { play } = opened(WHOLESALER, () => Promise.reject(new Error('The calculation stopped.')));
+  expect((await screen.findByRole('alert')).textContent).toContain('The calculation stopped.');
+  play.mockImplementation(playWholesaler);
+  fireEvent.click(screen.getByRole('button', { name: 'Try again' }));
+  expect(await cellsOf('Files')).toHaveLength(5);
+});

@@ -1,0 +1,139 @@
+/** The runbook of one failure: what is done when, by whom, and when each service is back. */
+import { useState } from 'react';
+import { Button } from '../../../console/ui/controls/button.tsx';
+import { Icon } from '../../../console/ui/controls/icons.tsx';
+import { LinkButton } from '../../../console/ui/controls/link-button.tsx';
+import { withOwnStep } from '../../../simulation/domain/runbook/edits.ts';
+import type { OwnRunbook } from '../../../simulation/domain/runbook/runbook.ts';
+import { listed } from '../../../simulation/domain/text/listed.ts';
+import { Folds } from '../../components/plan-page/folds.tsx';
+import { PlanHeadline } from '../../components/plan-page/plan-page.tsx';
+import { purchaseText } from '../model/purchase-text.ts';
+import { runbookOf, type Runbook } from '../model/runbook.ts';
+import { isSameStrike, type Continuity, type Purchase, type Strike } from '../model/table.ts';
+import { FailurePicker } from './failure-picker.tsx';
+import { assumptionsFold, testsFold } from './fold-contents.tsx';
+import { OwnStepDialog } from './own-step-dialog.tsx';
+import { RunbookTable } from './runbook-table.tsx';
+import type { EditRunbook } from './use-runbook-edits.ts';
+import './runbook.css';
+
+type Props = {
+  table: Continuity;
+  strike: Strike;
+  own: OwnRunbook | undefined;
+  edit: EditRunbook;
+  /** Null returns to the table. A strike without a subject stands for the worst of its kind. */
+  onOpen: (strike: Strike | null) => void;
+  onWatch: () => void;
+  onPurchase: (purchase: Purchase) => void;
+  onFigures: () => void;
+  onTests: () => void;
+};
+
+const LEGEND = (
+  <small className="runbook-legend">
+    {[
+      ['step-simulated', 'Simulated'],
+      ['step-own', 'Your own step'],
+    ].map(([look, label]) => (
+      <span key={look}>
+        <svg width={20} height={12} aria-hidden="true">
+          <rect className={look} x={0.5} y={0.5} width={19} height={11} rx={2} />
+        </svg>
+        {label}
+      </span>
+    ))}
+    <span>✓ Within target</span>
+    <span>~ assumed</span>
+  </small>
+);
+
+/** Where a service does not come back, the steps end with the purchase that helps. */
+function DeadEnd({
+  runbook: { stranded, helps },
+  table,
+  onPurchase,
+}: Pick<Props, 'table' | 'onPurchase'> & { runbook: Runbook }) {
+  if (stranded.length === 0) return null;
+  return (
+    <p className="runbook-dead-end">
+      <Icon name="warning" /> No way back for {listed(stranded.map(({ service }) => service))}.{' '}
+      {helps && (
+        <>
+          This helps:{' '}
+          <LinkButton onClick={() => onPurchase(helps)}>{purchaseText(helps, table).heading}</LinkButton>
+        </>
+      )}
+    </p>
+  );
+}
+
+export function RunbookPage({
+  table,
+  strike,
+  own,
+  edit,
+  onOpen,
+  onWatch,
+  onPurchase,
+  onFigures,
+  onTests,
+}: Props) {
+  const runbook = runbookOf(table, strike, own);
+  const strikes = table.columns[strike.failure]!.plays.map((play) => play.strike);
+  /** The own step whose dialog is open. An index of null adds one. */
+  const [changing, setChanging] = useState<{ index: number | null } | null>(null);
+  return (
+    <>
+      <PlanHeadline
+        sentence={runbook.headline}
+        button={
+          <Button look="primary" icon="play" onClick={onWatch}>
+            Watch it
+          </Button>
+        }
+      >
+        {runbook.cause}
+      </PlanHeadline>
+      <Folds folds={[assumptionsFold(table, onFigures), testsFold(table, onTests)]} note={LEGEND}>
+        <div className="runbook-choice">
+          <LinkButton onClick={() => onOpen(null)}>‹ All failures</LinkButton>
+          <FailurePicker
+            table={table}
+            chosen={strike.failure}
+            onChoose={(failure) => onOpen({ failure, subject: null })}
+          />
+          {strikes.length > 1 && (
+            <select
+              aria-label="Failed part"
+              value={strikes.findIndex((it) => isSameStrike(it, strike))}
+              onChange={({ target }) => onOpen(strikes[target.selectedIndex])}
+            >
+              {strikes.map((it, index) => (
+                <option key={it.subject} value={index}>
+                  {it.subject}
+                </option>
+              ))}
+            </select>
+          )}
+        </div>
+        <RunbookTable steps={runbook.steps} edit={edit} onChangeStep={(index) => setChanging({ index })} />
+        <DeadEnd {...{ runbook, table, onPurchase }} />
+        <div className="runbook-foot">
+          <LinkButton onClick={() => setChanging({ index: null })}>+ Add a step</LinkButton>
+          {runbook.caveat && <small className="ui-muted">{runbook.caveat}</small>}
+        </div>
+        {runbook.notes && <p className="runbook-notes">{runbook.notes}</p>}
+      </Folds>
+      {changing && (
+        <OwnStepDialog
+          step={own?.steps[changing.index ?? -1]}
+          failure={strike.failure}
+          onSave={(step) => edit((now) => withOwnStep(now, changing.index, step))}
+          onClose={() => setChanging(null)}
+        />
+      )}
+    </>
+  );
+}

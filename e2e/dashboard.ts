@@ -87,7 +87,7 @@ export const summaryDrawn = async ({ page }: Pick<Lab, 'page'>): Promise<void> =
   await page.waitForFunction(() => {
     const summary = document.querySelector('.summary');
     return (
-      summary?.querySelector('.performance-lines path, .storage-across > :only-child') &&
+      summary?.querySelector('.recharts-area, .storage-across > :only-child') &&
       !summary.querySelector('[aria-busy=true]') &&
       !summary.textContent.includes('Calculating')
     );

@@ -7,7 +7,7 @@ const faultsOnPage = (): string[] => {
   const TOLERANCE = 2;
   const isShown = (element: Element): boolean =>
     element.checkVisibility({ checkOpacity: true, checkVisibilityCSS: true }) &&
-    element.closest('.ui-visually-hidden') === null;
+    element.closest('.ui-visually-hidden, #recharts_measurement_span') === null;
 
   /** Each line of each text, by the boxes that the browser has drawn. */
   const lines = (): Line[] => {

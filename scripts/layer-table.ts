@@ -33,7 +33,7 @@ type Layer = {
   packages?: readonly string[];
 };
 
-const DRAWING = ['react', 'react-dom', '@base-ui/react', 'd3-shape'];
+const DRAWING = ['react', 'react-dom', '@base-ui/react', 'recharts'];
 const VIEWS = [...DRAWING, '@tanstack/react-query', 'zustand', 'zod'];
 const PLAYING = ['play', 'engine', 'scenario', 'protocol', 'domain'];
 const SHOWING = ['components', 'view-models', 'store', 'api-hooks', 'api/client', 'ui', 'domain'];

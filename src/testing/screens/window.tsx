@@ -21,13 +21,18 @@ const QUIET_TURNS = 4;
 const AT_WORK =
   '[aria-label^="Running the history"], [aria-label="Progress of the analysis"], [aria-label="Failures played"], .risks-price[aria-busy=true]';
 
-/** Stubs element sizes so that lists and pictures render, and clears browser storage before each test. */
+/** Stubs element sizes so that lists, pictures and charts render, and clears browser storage before each test. */
 export const setUpPage = () => {
   beforeAll(() => {
     const { prototype } = HTMLElement;
-    vi.spyOn(prototype, 'clientWidth', 'get').mockReturnValue(1_400);
-    vi.spyOn(prototype, 'clientHeight', 'get').mockReturnValue(480);
-    vi.spyOn(prototype, 'getBoundingClientRect').mockReturnValue(new DOMRect(0, 0, 400, 200));
+    const box = new DOMRect(0, 0, 400, 200);
+    const chartOrPane = (ofChart: number, ofPane: number) =>
+      function size(this: HTMLElement) {
+        return this.classList.contains('recharts-responsive-container') ? ofChart : ofPane;
+      };
+    vi.spyOn(prototype, 'clientWidth', 'get').mockImplementation(chartOrPane(box.width, 1_400));
+    vi.spyOn(prototype, 'clientHeight', 'get').mockImplementation(chartOrPane(box.height, 480));
+    vi.spyOn(prototype, 'getBoundingClientRect').mockReturnValue(box);
   });
   beforeEach(() => {
     stubDatabases();

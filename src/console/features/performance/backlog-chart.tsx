@@ -1,4 +1,5 @@
 /** The backlog of a replication over the last day, and over the next one if nothing changes. */
+import { Area, AreaChart, ReferenceLine, ResponsiveContainer, XAxis, YAxis } from 'recharts';
 import type { ReplicationReport } from '../../../simulation/domain/array-replication/replication.ts';
 import type { SimMs } from '../../../simulation/domain/units.ts';
 import { formatMB } from '../../../lib/format/format.ts';
@@ -8,7 +9,6 @@ import { ChartFrame } from './chart-card.tsx';
 import { ChartCursor } from './chart-cursor.tsx';
 import type { ChartRow } from './chart-rows.ts';
 import type { ChartSpec } from './chart-specs.ts';
-import { Plot } from './plot.tsx';
 import { Swatch } from './swatch.tsx';
 
 const SPEC: ChartSpec = {
@@ -21,6 +21,8 @@ const SPEC: ChartSpec = {
 const [PAST] = SPEC.lines;
 const EXPECTED = { ...PAST, dash: '4 3' };
 
+/** The size to use until the container has been measured. */
+const FIRST_SIZE = { width: 240, height: 70 };
 /** The table has a row for each hour. */
 const POINTS_PER_ROW = 6;
 
@@ -30,11 +32,7 @@ export function BacklogChart({ report: { chart, at: now } }: { report: Replicati
   const rows: ChartRow[] = chart.map(({ at, backlogMB }) => ({ at, values: [backlogMB] }));
   const [from, to] = [chart[0].at, chart.at(-1)!.at];
   const highest = Math.max(...chart.map(({ backlogMB }) => backlogMB));
-  const points = chart.map(({ at, backlogMB }) => ({ at, value: backlogMB }));
-  const areas = [
-    { points: points.filter(({ at }) => at <= now), stroke: PAST.colour, fill: 'var(--track)' },
-    { points: points.filter(({ at }) => at >= now), stroke: PAST.colour, dash: EXPECTED.dash, fill: 'none' },
-  ];
+  const area = { stroke: PAST.colour, strokeWidth: 1.5, activeDot: false, isAnimationActive: false };
   return (
     <ChartFrame
       title={SPEC.title}
@@ -42,7 +40,32 @@ export function BacklogChart({ report: { chart, at: now } }: { report: Replicati
         <div className="performance-chart">
           <span aria-hidden="true">{formatMB(highest)}</span>
           <div className="performance-plot">
-            <Plot from={from} to={to} top={Math.max(1, highest)} areas={areas} now={now} />
+            <div className="performance-lines" aria-hidden="true">
+              <ResponsiveContainer initialDimension={FIRST_SIZE}>
+                <AreaChart
+                  data={rows}
+                  margin={{ top: 1, right: 0, bottom: 1, left: 0 }}
+                  accessibilityLayer={false}
+                >
+                  <XAxis hide dataKey="at" type="number" domain={[from, to]} />
+                  <YAxis hide domain={[0, Math.max(1, highest)]} />
+
+                  <Area
+                    {...area}
+                    dataKey={({ at, values }: ChartRow) => (at <= now ? values[0] : null)}
+                    fill="var(--track)"
+                    fillOpacity={1}
+                  />
+                  <Area
+                    {...area}
+                    dataKey={({ at, values }: ChartRow) => (at >= now ? values[0] : null)}
+                    fill="none"
+                    strokeDasharray={EXPECTED.dash}
+                  />
+                  <ReferenceLine x={now} stroke="var(--border-control)" />
+                </AreaChart>
+              </ResponsiveContainer>
+            </div>
             <ChartCursor
               spec={SPEC}
               rows={rows}

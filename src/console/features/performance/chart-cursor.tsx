@@ -20,7 +20,7 @@ type ChartCursorProps = {
 export function ChartCursor({ spec, rows, axis, timeText, onPick }: ChartCursorProps) {
   const [pointed, point] = useState<SimMs | null>(null);
   const at = clamp(pointed ?? axis.to, axis.from, axis.to);
-  // A value holds until the next row. The nearest row may not have begun yet.
+  // A value holds until the next row. The Recharts tooltip would pick the nearest row, which may not have begun yet.
   const place = Math.max(
     0,
     rows.findLastIndex((row) => row.at <= at),

@@ -7,15 +7,15 @@ const MEANINGFUL =
 
 /** Attributes that only serve the keyboard, the glossary or a component library. */
 const TECHNICAL =
-  /^data-(id$|may-cut|word|column|entry|index|part|kind|type|open|side|align|base-ui|composite|activation|orientation|highlighted|rootownerid|.*-style)/;
+  /^data-(id$|may-cut|word|column|entry|index|part|kind|type|open|side|align|base-ui|recharts|composite|activation|orientation|highlighted|rootownerid|.*-style)/;
 
 /** Classes that convey a tone. An element's first class is otherwise just its name; further classes give its state. */
 const TONE = /error|warn|busy|bad|good|-ok|problem|down|lost|fail|better|worse|late|over$/;
-const LAYOUT = /^ui-(rich|numeric|muted|panes|wide|steady|grid)/;
+const LAYOUT = /^(recharts|ui-(rich|numeric|muted|panes|wide|steady|grid))/;
 
 /** The drawings in which a position or length represents a figure. */
 const TO_SCALE =
-  '[class*=outage-chart], [class*=time-], [class*=years], [class*=assessment], [class*=ping], [class*=spark], .performance-lines, .wiring-gap';
+  '[class*=outage-chart], [class*=time-], [class*=years], [class*=assessment], [class*=ping], [class*=spark], .recharts-layer, .wiring-gap';
 const GEOMETRY = /^(c?[xy][12]?|width|height|d|points|transform)$/;
 
 const rounded = (value: string) =>

@@ -7,6 +7,7 @@ export const SHORTCUTS: readonly { keys: string; does: string }[] = [
   { keys: 'Alt+B', does: 'Show the backups' },
   { keys: 'Alt+T', does: 'Show the sites' },
   { keys: 'Alt+W', does: 'Find the failures that this datacenter does not survive' },
+  { keys: 'Alt+N', does: 'Show how long each service is down after a disaster' },
   { keys: 'Alt+C', does: 'Show the cost of this design beside others' },
   { keys: 'Alt+A', does: 'Assess physical servers from a table' },
   { keys: 'Alt+P', does: 'Open or close PowerShell' },

@@ -26,7 +26,7 @@ it.each([
   [{ seconds: 5 }, 'seconds: This field does not exist here.'],
   [{ screen: 'a\nb' }, 'screen: The value is'],
   [{ screen: 'a'.repeat(61) }, `screen: "${'a'.repeat(61)}" has 61 characters. Shorten it to 60.`],
-  [{ pace: '5x' }, 'pace: The value is "5x". "film" or a speed from 1 to 100 is needed.'],
+  [{ pace: '5x' }, 'pace: The value is "5x". "film" or a speed from 1 to 86,400 is needed.'],
   [{ say: '{constructor}' }, 'say: There is no figure "constructor". Use one of: machines,'],
   [{ result: '{votes of SQL01}' }, 'result: The figure "votes" needs a cluster.'],
   [{ figures: [{ label: 'Down', value: 'outage of SQL9' }] }, 'figures[0].value: There is no cluster, host,'],

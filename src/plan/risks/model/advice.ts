@@ -1,4 +1,5 @@
 /** Advice for risks that no change from the catalog removes. None of the advice is simulated. */
+import { listed } from '../../../simulation/domain/text/listed.ts';
 import { sentences } from '../../../simulation/domain/diagnosis/wording.ts';
 import type { FailureCase, DownReason } from './analysis.ts';
 
@@ -39,6 +40,19 @@ const NOT_REPLICATED =
   'Other virtual machines have a replica, and these have none. Replicate them too, to a host that has the memory and the space. Guest clusters and pass-through disks cannot be replicated.';
 const LEFT_BEHIND = 'A virtual machine that is not highly available does not follow a failover.';
 
+/** What a replica can lack on its host. */
+const SHORTAGES: ReadonlySet<string> = new Set(['memory', 'space', 'processors']);
+
+const ofReplicas = (reasons: readonly DownReason[]): string => {
+  const short = reasons.filter(({ kind }) => SHORTAGES.has(kind));
+  if (short.length === 0) return UNUSED_REPLICA;
+  const names = listed(
+    short.flatMap(({ vms }) => vms),
+    3,
+  );
+  return `A failover to the replicas does not bring back ${names}. ${short[0].text}`;
+};
+
 /**
  * The copies of the virtual machines that stay down. `array`: all their disks are copied to another array. `replica`: some
  * have a replica. `ofOthers`: only other machines have one. `burnt`: their only disks are destroyed with a site.
@@ -50,7 +64,7 @@ export const riskAdviceFor = (
   reasons: readonly DownReason[],
   copies: Copies,
 ): string => {
-  if (copies === 'replica' && (lost === 'site' || lost === 'array')) return UNUSED_REPLICA;
+  if (copies === 'replica' && (lost === 'site' || lost === 'array')) return ofReplicas(reasons);
   if (copies === 'ofOthers' && (lost === 'site' || lost === 'array')) return NOT_REPLICATED;
   const hasCopy = copies === 'array';
   const ofDisks = (some: readonly DownReason[], help: string) =>

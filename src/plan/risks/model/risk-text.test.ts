@@ -14,6 +14,19 @@ const advice = (fault: 'nodePowerLoss' | 'arrayDown', kind: string, vms: string[
 };
 
 describe('a remedy in words', () => {
+  it('given replicas that have no room to start, then the advice names them and what they lack', () => {
+    const faults = [{ fault: 'siteDestroyed' as const, site: 'A' }];
+    const one: FailureCase = { kind: 'site', subject: '', hosts: [], cluster: null, faults };
+    const reasons = [
+      { kind: 'nodes', vms: ['FILE'], text: 'No node is running.' },
+      { kind: 'space', vms: ['SQL'], text: 'SQL needs 64 GB for a memory file.' },
+      { kind: 'space', vms: ['SCAN'], text: 'SCAN needs 8 GB for a memory file.' },
+    ].map((it) => ({ ...it, label: '', isHighlyAvailable: false }));
+    expect(riskAdviceFor(one, reasons, 'replica')).toBe(
+      'A failover to the replicas does not bring back SQL and SCAN. SQL needs 64 GB for a memory file.',
+    );
+  });
+
   it('given new nodes in two clusters, then each has its own count', () => {
     expect(tested(node('A'), node('B'), node('A'))).toBe(
       'Tested: with 2 more nodes in A and one more node in B, this weak point disappears. Each new node is like the last one and starts empty.',

@@ -41,7 +41,7 @@ export const SECTIONS = {
   },
   services: {
     title: 'Services',
-    lead: 'List what people do, most urgent first. Recovery follows this order.',
+    lead: 'List what people do, most urgent first. Recovery follows this order. People who use several services count once.',
     tables: [SERVICES],
     main: SERVICES,
     isCounted: true,

@@ -20,6 +20,7 @@ import { BAD_REPLICATION } from './testing/bad-replication.ts';
 import { BAD_ESX } from './testing/bad-esx.ts';
 import { BAD_HOST_GROUPS } from './testing/bad-host-groups.ts';
 import { BAD_SITES } from './testing/bad-sites.ts';
+import { BAD_STORES } from './testing/bad-stores.ts';
 import { BAD_SERVERS } from './testing/bad-servers.ts';
 import { BAD_SERVICES } from './testing/bad-services.ts';
 import { BAD_TEXTS } from './testing/bad-texts.ts';
@@ -45,6 +46,7 @@ const BAD_FILES = [
   ...BAD_ACTIONS,
   ...BAD_GUEST_CLUSTERS,
   ...BAD_SERVERS,
+  ...BAD_STORES,
   ...BAD_SERVICES,
   ...BAD_REPLICATION,
   ...BAD_REPLICAS,

@@ -92,7 +92,7 @@ describe.each(Array.from({ length: sampleSize(12, 300) }, (_, i) => `disaster-${
       const untrue = eventsOf(engine, 'backupRestored').filter(({ ids, data }) => {
         const store = stores.find(({ name }) => name === world.stores[ids.store!].name)!;
         const isCovered = store.machines?.includes(world.vms[ids.vm!].name) ?? true;
-        return !isCovered || !survives(world, store, fault, [Number(data.backupAt), failsAt]);
+        return !isCovered || !survives(world, store, fault, [Number(data!.backupAt), failsAt]);
       });
       expect(untrue).toEqual([]);
       engine.runUntil(backAt + DAY);

@@ -17,6 +17,11 @@ import { SETUP_NAMES } from '../../simulation/engine/testing/random-setup.ts';
 const NEVER_REFUSED: readonly RefusalCode[] = [
   // Only Stop-ClusterNode asks to keep quorum.
   'stop-costs-quorum',
+  // Random stores have one place and few names, no random restore names a point, and a fire fits its datacenter.
+  'store-in-two-places',
+  'too-many-stores',
+  'no-such-point',
+  'datacenter-has-sites',
   // Notes have their own property test.
   'guest-takes-no-input',
   'note-too-long',
@@ -164,6 +169,9 @@ const NEVER_GIVEN: readonly CommandName[] = [
 ];
 
 const SELDOM_REFUSED: readonly RefusalCode[] = [
+  'attack-unnoticed',
+  'restore-finds-room',
+  'store-not-reached',
   'host-runs-vms',
   'witness-is-shared-volume',
   'adapters-need-generation-2',
@@ -225,6 +233,8 @@ const SELDOM_REFUSED: readonly RefusalCode[] = [
 ];
 
 const SELDOM_EMITTED: readonly SimEventName[] = [
+  'directoryRepairing',
+  'vmCopiedBack',
   'storagePoolUpdated',
   'upgradeRolledBack',
   'storageChangedInMixedMode',

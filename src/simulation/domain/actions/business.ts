@@ -1,4 +1,5 @@
 /** The actions on services, cost figures, targets and the number of customers. */
+import { BACKUP_HOURS } from '../backup/stores.ts';
 import { MAX_CUSTOMERS } from '../customers/customers.ts';
 import { CURVE_KEYS } from '../load/curves.ts';
 import { FIGURES, VM_AMOUNT, type FigureInfo } from '../business-figures/figures.ts';
@@ -117,6 +118,7 @@ export const BUSINESS_ACTIONS = {
     present: 'money',
     fields: allOptional({
       ...MONEY_FIGURES,
+      backupHours: number(BACKUP_HOURS.limits, { inForm: false, description: BACKUP_HOURS.description }),
       restoreDefaults: flag({ description: 'First return all figures to their defaults' }),
       vm: id('vm', { title: 'Virtual machine' }),
       perHour: figure(VM_AMOUNT),

@@ -79,6 +79,19 @@ export const ASSUMED_STORE = { name: 'Backup', assumed: true } as const satisfie
 /** Our assumption for one stream to or from a backup server of 2008, MB/s. It applies while there is no store. */
 export const STREAM_MBS = 40;
 
+/** A figure of money in earlier versions, which files and actions may still contain. */
+export const BACKUP_HOURS = {
+  limits: [0, 720],
+  defaultValue: 24,
+  description:
+    'From earlier versions: the hours between the points of a store named Backup, outside all sites',
+} as const;
+
+export const withoutBackupHours = <T extends object>(money: T): T => {
+  const { backupHours: _, ...others } = money as T & { backupHours?: number };
+  return others as T;
+};
+
 /**
  * Returns the store that stands for the figure `backupHours` of earlier versions. Manual backups go to the first store,
  * so it has the rate that they had without one.

@@ -106,7 +106,6 @@ export const FIGURES: Record<FigureName, FigureInfo> = {
     restartMinutes: minutes('Minutes for a restart', 10),
     perCustomers: row('count', 0, 10_000_000)('Customers for whom sales and penalties are given', 0),
     costOfHour: row('amount', 0, 100_000_000)('Cost of an hour, averaged over nights and weekends', 0),
-    backupHours: row('number', 0, 720)('Hours between backups that leave the site', 24),
     lostDataPercent: row(
       'percent',
       0,

@@ -88,7 +88,6 @@ export type Figures = {
   cloudFoundationToday: number;
   costOfWorkingHour: number;
   dependencePercent: number;
-  backupHours: number;
   lostDataPercent: number;
   leavingPercent: number;
   patienceHours: number;

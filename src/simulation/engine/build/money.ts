@@ -1,3 +1,4 @@
+import { withoutBackupHours } from '../../domain/backup/stores.ts';
 import type { OwnMoney } from '../../domain/business-figures/money.ts';
 import type { IdsByName } from './names.ts';
 
@@ -6,7 +7,7 @@ import type { IdsByName } from './names.ts';
  * and stays keyed by name.
  */
 export const moneyByIds = ({ perHour, ...figures }: OwnMoney, { vm }: IdsByName): OwnMoney => ({
-  ...figures,
+  ...withoutBackupHours(figures),
   ...(perHour && {
     perHour: Object.fromEntries(
       Object.entries(perHour).map(([name, amount]) => [vm.get(name) ?? name, amount]),

@@ -25,7 +25,7 @@ import { commonForm, type StoredWorld } from './form.ts';
 import { withFrozenTimeInOutages } from './frozen-time.ts';
 import { withGuestPast } from './guest-past.ts';
 import type { Note } from '../../domain/connect/note.ts';
-import { storesOf } from '../../domain/backup/stores.ts';
+import { storesOf, withoutBackupHours } from '../../domain/backup/stores.ts';
 import { newStore } from '../records/stores.ts';
 
 /** Version 12 has no list of outages: each machine stores its own last four. */
@@ -183,7 +183,8 @@ const fromVersion44 = (state: StoredWorld): StoredWorld => {
     newStore({ id: 'store:1', name, everyHours, restoreMBs }),
   );
   const nextId = { ...state.nextId, ...(stores.length > 0 && { store: 1 }) };
-  return { ...state, nextId, records: { ...state.records, stores, disasters: [] } };
+  const money = state.money && { money: withoutBackupHours(state.money) };
+  return { ...state, ...money, nextId, records: { ...state.records, stores, disasters: [] } };
 };
 
 /** Each function upgrades from the version that is its key to the next, and takes what that version stored. */

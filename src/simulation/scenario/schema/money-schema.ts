@@ -1,5 +1,6 @@
 /** Schemas of the figures of money in a datacenter file. */
 import { z } from 'zod';
+import { BACKUP_HOURS } from '../../domain/backup/stores.ts';
 import { FIGURE_NAMES, FIGURES, VM_AMOUNT } from '../../domain/business-figures/figures.ts';
 import {
   COMPANY_FIGURES,
@@ -63,6 +64,9 @@ const headCounts = z.boolean().meta({
 export const money = z
   .strictObject({
     ...figures,
+    backupHours: measureSchema(...BACKUP_HOURS.limits)
+      .meta({ description: BACKUP_HOURS.description })
+      .optional(),
     perHour: amountsPerHour.optional(),
     assumed: assumed.optional(),
     sizedFor: sizedFor.optional(),

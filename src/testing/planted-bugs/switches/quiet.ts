@@ -96,7 +96,7 @@ export const QUIET_CHECKS: readonly Checked[] = [
     ...off('R-1962', 'no copy is listed', COPIES, ['manage/copies.ts', 'copiesOf'], always([])),
     check: (lab) => {
       const list = lab.answer(encryptedAfterCheckpoint(lab), 'copies', { vm: 'vm:1' });
-      return 'copies' in list && list.copies.map(({ kind, isClean }) => [kind, isClean]);
+      return 'copies' in list && list.copies.slice(0, 1).map(({ kind, isClean }) => [kind, isClean]);
     },
     sees: [['checkpoint', true]],
   },

@@ -50,7 +50,10 @@ const ofClusters = (engine: Engine): string[] =>
     .clusters.filter(isStopped)
     .flatMap(({ cluster, stop: { lacks, startsAt, controllers } }) => {
       if (startsAt !== null || lacks === 'time') return [];
-      const mayStart = controllers?.some(({ why }) => why === 'starting' || why === 'down');
+      // A job that replaces or reinstalls hosts turns them on.
+      const mayStart =
+        controllers?.some(({ why }) => why === 'starting' || why === 'down') ||
+        Object.values(engine.world.faults).some(({ work }) => work);
       return !mayStart && formsSoon(engine, cluster) ? [`${cluster} starts although it lacks ${lacks}`] : [];
     });
 

@@ -10,6 +10,7 @@ import type { Engine } from '../../../simulation/engine/engine.ts';
 import { runTimedAction } from '../../../simulation/engine/wiring/by-name.ts';
 import { cleanCopiesOf } from '../../../simulation/engine/manage/copies.ts';
 import { planRecovery } from '../../../simulation/engine/answers/recovery/plan.ts';
+import { isInDisaster } from '../../../simulation/engine/answers/recovery/disaster-steps.ts';
 import { namesFor, timedActionOf } from '../../../simulation/engine/answers/recovery/describe.ts';
 import { replayed, type History } from '../../../simulation/engine/testing/random-history.ts';
 import { delayedBy, delayPastRetries } from '../../../simulation/engine/answers/recovery/retries.ts';
@@ -139,7 +140,8 @@ export const checkPlan = (history: History): { wrong: string[]; missed: number; 
   const downIfLate = (some: readonly TimedAction[]) =>
     counted(carriedOut(history, delayedBy(some, delay), plan.backAt + delay + 2 * MINUTE).down).length;
   const needless = orders.filter((order, i) => {
-    if (keepsCleanCopy(history, plan.steps[i])) return false;
+    // After a disaster, the plan repairs everything and tries no shorter one.
+    if (isInDisaster(world) || keepsCleanCopy(history, plan.steps[i])) return false;
     const others = orders.filter((other) => other !== order);
     const without = carriedOut(history, others, plan.backAt).down;
     return (

@@ -116,6 +116,7 @@ const isDark = ({ down, dataLost, controllers, controllersOut }: World['arrays']
 
 const ofLun = (world: World, lun: Lun): Reading => {
   const { id } = lun;
+  if (lun.inPool && world.arrays[lun.array].damage) return [`${id} all?`];
   if (isDark(world.arrays[lun.array]) || lun.inPool?.state === 'detached') return [];
   if (lun.lost || lun.inPool?.state === 'lost' || lun.maintenance === 'on') return [`${id} all`];
   return [
@@ -160,7 +161,9 @@ const readRecords = (world: World): string[] =>
       ofVersions(world, cluster),
     ]),
     ...Object.values(world.arrays).map(
-      (it) => (isDark(it) || it.controllersOut.length > 0) && `${it.id} array`,
+      // Of a destroyed pool, the warning names the volumes.
+      (it) =>
+        (isDark(it) || it.controllersOut.length > 0) && `${it.id} array${it.pool && it.damage ? '?' : ''}`,
     ),
     ...Object.values(world.arrays).flatMap((it) => [...ofPool(world, it), ofCopy(world, it)]),
     ...Object.values(world.luns).map(
@@ -176,20 +179,23 @@ const readRecords = (world: World): string[] =>
       ({ id, checkpoints }) => checkpoints.some((it) => it.isRecovery && !it.deleted) && `${id} checkpoint`,
     ),
     ...Object.values(world.vms).map(
-      ({ id, replica, disks }) =>
+      ({ id, replica, disks, loss }) =>
+        !loss &&
         replica?.former === null &&
         !replica.removedAt &&
         disks.some((disk) => replica.machine.disks.every((it) => diskSlotOf(it) !== diskSlotOf(disk))) &&
         `${id} disks`,
     ),
     ...Object.values(world.vms).map(
-      ({ id, replica }) => replica?.lastFailover?.missingDisks !== undefined && `${id} left`,
+      ({ id, replica, loss }) => !loss && replica?.lastFailover?.missingDisks !== undefined && `${id} left`,
     ),
-    ...Object.values(world.vms).map(({ id, replica }) =>
-      typeof replica?.former?.runsSince === 'number'
-        ? `${id} twice`
-        : replica && replica.health !== 'Normal' && `${id} replica`,
-    ),
+    ...Object.values(world.vms)
+      .filter(({ loss }) => !loss)
+      .map(({ id, replica }) =>
+        typeof replica?.former?.runsSince === 'number'
+          ? `${id} twice`
+          : replica && replica.health !== 'Normal' && `${id} replica`,
+      ),
   ].filter((line) => typeof line === 'string');
 
 const WHAT: Record<

@@ -14,6 +14,7 @@ import { nameIn } from '../../checks/names.ts';
 import { movesRunning } from '../../manage/moving/live.ts';
 import { checkMove, checkNames, planMove, type MovePlan } from '../../manage/moving/plan.ts';
 import { checkReceiver, checkSan, filesMB, receiversOf, sparesFor } from '../../manage/moving/storage.ts';
+import { checkDisasterGate } from '../../manage/recovery/gate.ts';
 import { checkReplicaGate } from '../../manage/replica/gate.ts';
 import { playDiagnosed } from './warnings.ts';
 
@@ -54,7 +55,10 @@ export function* forecastMove(world: World, choice: MoveChoice): Sliced<MoveFore
   if (unknown) return unknown;
   const vm = world.vms[choice.vm];
   const plan = planMove(world, choice);
-  const refusal = checkReplicaGate(world, 'moveVm', choice) ?? checkMove(world, choice, plan);
+  const refusal =
+    checkDisasterGate(world, 'moveVm', choice) ??
+    checkReplicaGate(world, 'moveVm', choice) ??
+    checkMove(world, choice, plan);
   const luns = [receiversOf, sparesFor].flatMap((of) => of(world, vm, plan).slice(0, MAX_LUNS));
   return {
     refusal,

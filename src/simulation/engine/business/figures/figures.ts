@@ -27,7 +27,9 @@ import type { HourOrigin, Money, OwnMoney, VmAmount } from '../../../domain/busi
 import { newestVersionOf } from '../../../domain/versions/versions.ts';
 import { rangeText } from '../../../domain/text/ranges.ts';
 import { same } from '../../../../lib/same.ts';
-import type { ReadWorld } from '../../kernel/context.ts';
+import { BACKUP_HOURS, storeOfBackupHours } from '../../../domain/backup/stores.ts';
+import { newStore } from '../../records/stores.ts';
+import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import type { World } from '../../kernel/world.ts';
 import { presentServices } from '../services/defined.ts';
 import { checkInOrder, refuse, type CheckResult, type CommandRule } from '../../checks/command-rule.ts';
@@ -208,6 +210,15 @@ const changed = (world: World, change: ActionArgs['configureMoney']): OwnMoney =
   };
 };
 
+/** Repeats an action of an earlier version, in which the default meant that nothing was entered. */
+const setBackupHours = (ctx: Ctx, hours: number): void => {
+  const { name, everyHours, restoreMBs } = storeOfBackupHours(hours);
+  const store = Object.values(ctx.world.stores).find((it) => it.name === name);
+  if (store) ctx.edit('stores', store.id).everyHours = everyHours;
+  else if (hours !== BACKUP_HOURS.defaultValue)
+    ctx.add('stores', newStore({ id: `store:${ctx.newNumber('store')}`, name, everyHours, restoreMBs }));
+};
+
 export const configureMoney: CommandRule<'configureMoney'> = (ctx, change) => {
   const world = ctx.world as World;
   const refusal = checkInOrder(
@@ -215,12 +226,13 @@ export const configureMoney: CommandRule<'configureMoney'> = (ctx, change) => {
     () => (CURRENCY_PATTERN.test(change.currency ?? '$') ? null : bad('currency', 'Currency', CURRENCY_RULE)),
     () => checkAmount(world, change),
     () =>
-      same(changed(world, {}), changed(world, change))
+      change.backupHours === undefined && same(changed(world, {}), changed(world, change))
         ? refuse('nothing-to-change', 'employees', { what: 'The datacenter' })
         : null,
   );
   if (refusal) return refusal;
   world.money = changed(world, change);
+  if (change.backupHours !== undefined) setBackupHours(ctx, change.backupHours);
   ctx.emit('ordered', {}, { data: { command: FIGURES_COMMAND, subject: 'Datacenter' } });
   return { ok: true, value: { at: world.now } };
 };

@@ -46,7 +46,8 @@ const checkHost = (world: ReadWorld, name: ActionName, id: unknown): CheckResult
   });
 };
 
-const checkGate = (world: ReadWorld, name: ActionName, args: Fields): CheckResult => {
+export const checkDisasterGate = (world: ReadWorld, name: ActionName, args: Fields): CheckResult => {
+  if (!world.nextId.recovery) return null;
   const group = name === 'onlineGroup' ? recordIn(world.groups, args.group) : undefined;
   for (const [field, kind] of namingFields(name))
     for (const id of group ? vmsOf(world, group.id) : kind === 'vm' ? [args[field]].flat() : []) {
@@ -65,7 +66,7 @@ export const withDisasterGate = (rules: CommandRules): CommandRules => ({
     (Object.keys(rules) as ActionName[]).map((name) => {
       const rule = rules[name] as CommandRule<ActionName>;
       const gated: CommandRule<ActionName> = (ctx, args) =>
-        (ctx.world.nextId.recovery && checkGate(ctx.world, name, args)) || rule(ctx, args);
+        checkDisasterGate(ctx.world, name, args) ?? rule(ctx, args);
       return [name, gated];
     }),
   ),

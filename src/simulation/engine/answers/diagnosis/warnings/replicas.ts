@@ -183,7 +183,11 @@ const incompleteAmong = (
 
 /** Returns one warning for each kind of problem, with the action of the first virtual machine that would accept one. */
 export const replicaWarnings = (world: ReadWorld, ids: readonly VmId[]): Warning[] => {
-  const troubled = ids.map((id) => world.vms[id]).filter(isReplicated);
+  // A machine without files has nothing to replicate, and its diagnosis says what became of its replica.
+  const troubled = ids
+    .map((id) => world.vms[id])
+    .filter((vm) => !vm.loss)
+    .filter(isReplicated);
   return [...Map.groupBy(troubled, ({ replica }) => replica.trouble)]
     .flatMap(([why, all]) =>
       why === null

@@ -37,16 +37,23 @@ await withBuiltApp((browser, url) =>
     await lab.pause();
     const setup = await toSetup(await newDatacenter(lab, { hosts: 32 }));
     await setup.getByRole('tab', { name: /^Machines/ }).click();
+    const session = await page.context().newCDPSession(page);
+    await session.send('Performance.enable');
+    // Unlike the wait, the processor time of the page does not depend on what else the computer does.
+    const threadMs = async () =>
+      1_000 *
+      (await session.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'ThreadTime')!.value;
     for (const rows of [400, 4_000]) {
       const runs = [];
       for (let run = 0; run < 3; run += 1) {
         await setup.locator('.draft-preview[aria-busy=false]').waitFor();
-        runs.push(await timed(page, tableOf(rows)));
+        const before = await threadMs();
+        runs.push({ ...(await timed(page, tableOf(rows))), cpuMs: (await threadMs()) - before });
         await page.keyboard.press('Control+z');
       }
-      const { shownMs, checkedMs, note } = runs.sort((a, b) => a.checkedMs - b.checkedMs)[1];
+      const { shownMs, checkedMs, cpuMs, note } = runs.sort((a, b) => a.checkedMs - b.checkedMs)[1];
       console.log(
-        `${rows} rows: shown after ${shownMs.toFixed(0)} ms, checked after ${checkedMs.toFixed(0)} ms. ${note}`,
+        `${rows} rows: shown after ${shownMs.toFixed(0)} ms, checked after ${checkedMs.toFixed(0)} ms, with ${cpuMs.toFixed(0)} ms of processor time. ${note}`,
       );
     }
   }),

@@ -32,6 +32,7 @@ test('given a company and its list of machines, when they are entered by keyboar
     await page.keyboard.press('Control+Enter');
     await expect(setupCell(setup, 'Machines', 'DC1', 2)).toHaveText('32');
     await typeKeys(page, '4\n');
+    await setup.getByRole('button', { name: /^They shut down/ }).press('Enter');
   });
 
   await test.step('services are added in the last row, and the forecast follows the selected one', async () => {
@@ -55,7 +56,7 @@ test('given a company and its list of machines, when they are entered by keyboar
     await expect(lab.available).toContainText(/14\s*of\s14/);
   });
 
-  await test.step('after a failure and a reload, Setup shows what was entered, and a new name reaches the services', async () => {
+  await test.step('after a failure and a reload, Setup shows what was entered, and a new name reaches the services until Undo', async () => {
     await lab.pause();
     await lab.killNode('HV2');
     await page.reload();
@@ -71,5 +72,9 @@ test('given a company and its list of machines, when they are entered by keyboar
     await lab.select('Services', 'Picking');
     await page.getByRole('button', { name: 'Change service…' }).first().click();
     await expect(setupCell(setup, 'Services', 'Picking', 1)).toHaveText('WMS and ERP and SQL');
+    await page.keyboard.press('Escape');
+    await page.getByRole('button', { name: 'Undo', exact: true }).click();
+    await lab.show('Virtual Machines');
+    await expect(lab.row('Virtual Machines', 'SCAN')).toBeVisible();
   });
 });

@@ -10,6 +10,8 @@ import type { SetupStart } from '../features/setup/editor.ts';
 import { askFiles } from '../../simulation/replay/files/client.ts';
 import { SetupDialog } from '../features/setup/setup-dialog.tsx';
 import { same } from '../../lib/same.ts';
+import { useStore } from '../store/hooks.tsx';
+import { useNotify } from '../ui/layout/notices.tsx';
 import { chooseFile } from './choose-file.ts';
 import { DRAFT_PICTURE } from './draft-picture.tsx';
 import type { LazyFiles } from './lazy-files.ts';
@@ -55,15 +57,39 @@ export function SetupOfOpen(props: OpenProps) {
 
 const NOTICE = 'Saving starts at time zero. Undo brings the history back.';
 
+/** Returns a function that offers Undo once the run has arrived, because that dismisses all earlier notices. */
+const useUndoOffer = (files: LazyFiles) => {
+  const [store, notify] = [useStore(), useNotify()];
+  const { mutateAsync } = useReplacement<void, unknown>(async () => (await files()).designs.takeBack());
+  const undo = () =>
+    void mutateAsync().catch(({ message }: Error) =>
+      notify({ kind: 'error', title: 'Undo failed', text: message }),
+    );
+  return (run: number): void => {
+    const offer = () => {
+      if (store.getState().datacenter?.run !== run) return;
+      stop();
+      const text = 'The earlier one is kept, with its history.';
+      notify({ kind: 'info', title: 'The setup was saved', text, action: { label: 'Undo', run: undo } });
+    };
+    const stop = store.subscribe(offer);
+    offer();
+  };
+};
+
 function WithSetup({ setup, files, ...props }: OpenProps & { setup: Promise<Scenario> }) {
   const scenario = use(setup);
   const { mutate, error, isPending } = useReplacement(async (edited: Scenario) =>
     (await files()).saveSetup(asEntered(scenario, edited)),
   );
+  const offerUndo = useUndoOffer(files);
+  const onSuccess = ({ run }: { run: number }) => {
+    props.onClose();
+    offerUndo(run);
+  };
   const saving = {
     // Without a change, the history stays.
-    start: (edited: Scenario) =>
-      same(edited, scenario) ? props.onClose() : mutate(edited, { onSuccess: props.onClose }),
+    start: (edited: Scenario) => (same(edited, scenario) ? props.onClose() : mutate(edited, { onSuccess })),
     label: 'Save setup',
     notice: NOTICE,
     problem: error?.message ?? null,

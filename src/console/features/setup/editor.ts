@@ -119,7 +119,7 @@ export const writeCells = (
   column: string,
   text: string,
 ): void =>
-  change(editor, table, rows.length > 1 ? 'fill' : 'entry', (edit) => {
+  change(editor, table, rows.length > 1 ? 'entries' : 'entry', (edit) => {
     for (const row of rows)
       if (row === NEW_ROW) edit.add(text);
       else edit.write(edit.rows.get(row)!, column, text);

@@ -1,16 +1,20 @@
 /** The tables of the open section, with what to do above them, and what happened below. */
 import { useStore } from 'zustand';
 import { formatQuantity } from '../../../lib/format/format.ts';
+import { OFFLINE_ACTIONS } from '../../../simulation/domain/clusters/group-settings.ts';
+import { StatusShape } from '../../ui/controls/status-badge.tsx';
 import { LinkButton } from '../../ui/controls/link-button.tsx';
-import { goToCell, openFile, type Editor } from './editor.ts';
+import { goToCell, openFile, writeCells, type Editor } from './editor.ts';
 import type { CellProblem, Checked } from './draft/problems.ts';
+import { replicaWarnings } from './draft/replica-room.ts';
 import type { Workspace } from './draft/workspace.ts';
 import { removeRows } from './sheet/row-commands.ts';
 import { RowForm } from './sheet/row-form.tsx';
 import { RowList } from './sheet/row-list.tsx';
 import type { SheetView } from './sheet/sheet-view.ts';
 import { Sheet } from './sheet/sheet.tsx';
-import { SECTIONS, sectionOf, sectionWith } from './tables/sections.ts';
+import { MACHINES } from './tables/machines.ts';
+import { sectionWith } from './tables/sections.ts';
 import { UnlistedMachines } from './unlisted-machines.tsx';
 
 /** From this many rows on, a table has a filter. */
@@ -56,7 +60,7 @@ export function SectionPane({ editor, workspace, views, isPhone, ...problems }: 
         {views.length === 1 && <Proposals editor={editor} view={views[0]} />}
         {section === 'services' && <UnlistedMachines {...{ editor, workspace }} />}
       </div>
-      <Status editor={editor} {...problems} />
+      <Status {...{ editor, workspace }} {...problems} />
     </>
   );
 }
@@ -74,11 +78,16 @@ function Proposals({ editor, view }: { editor: Editor; view: SheetView }) {
   );
 }
 
-/** An entry can make a cell of another section wrong, such as a replica for which its host has no space. */
-function Status({ editor, problems, others }: Pick<PaneProps, 'editor' | 'problems' | 'others'>) {
-  const section = useStore(editor, (state) => state.section);
+/** An entry can make a cell of another table wrong, such as a replica for which its host has no space. */
+function Status({
+  editor,
+  workspace,
+  problems,
+  others,
+}: Pick<PaneProps, 'editor' | 'workspace' | 'problems' | 'others'>) {
+  const current = useStore(editor, (state) => state.table);
   const note = useStore(editor, (state) => state.note);
-  const elsewhere = problems.find(({ table }) => sectionOf(table) !== section);
+  const elsewhere = problems.find(({ table }) => table !== current);
   const [other] = others;
   return (
     <div className="setup-status" role="status">
@@ -86,11 +95,27 @@ function Status({ editor, problems, others }: Pick<PaneProps, 'editor' | 'proble
       {elsewhere && (
         <p className="setup-wrong">
           {elsewhere.refusal.reason}{' '}
-          <LinkButton onClick={() => goToCell(editor, elsewhere)}>
-            Show in {SECTIONS[sectionOf(elsewhere.table)].title}
-          </LinkButton>
+          <LinkButton onClick={() => goToCell(editor, elsewhere)}>Show in {elsewhere.table.title}</LinkButton>
         </p>
       )}
+      {problems.length === 0 &&
+        workspace
+          .cached(replicaWarnings)
+          .slice(0, 2)
+          .map(({ text, saving }) => (
+            <p key={text}>
+              <StatusShape status="warning" title="Warning" /> {text}{' '}
+              {saving && (
+                <LinkButton
+                  onClick={() =>
+                    writeCells(editor, MACHINES, saving, 'offlineAction', OFFLINE_ACTIONS.shutDown)
+                  }
+                >
+                  They shut down instead of being saved
+                </LinkButton>
+              )}
+            </p>
+          ))}
       {others.length > 0 && (
         <p className="setup-wrong">
           {other.reason} <LinkButton onClick={() => openFile(editor)}>Show in the file</LinkButton>

@@ -53,7 +53,7 @@ const shrink = (
   for (const lun of luns) lun.sizeMB = minOf(lun) + Math.floor((lun.sizeMB - minOf(lun)) * share);
 };
 
-const growsFreely = (array: ScenarioArray): boolean =>
+export const growsFreely = (array: ScenarioArray): boolean =>
   !array.pool && (array.capacityMB === undefined || isAssumed(array, 'capacityMB'));
 
 const makeRoom = (array: ScenarioArray | undefined, neededMB: number): void => {
@@ -61,20 +61,30 @@ const makeRoom = (array: ScenarioArray | undefined, neededMB: number): void => {
     array.capacityMB = defaultCapacityMB(array, neededMB);
 };
 
-/** Changes only storage whose contents or size differ from `before`. */
+const signaturesOf = (scenario: Scenario): string[] => {
+  const needs = volumeNeeds(scenario);
+  return scenario.arrays.map(
+    (it) =>
+      `${sumOf(it.luns, ({ name }) => needs.get(name) ?? 0)} ${allocatedMB(it.luns)} ${capacityOf(it, scenario)}`,
+  );
+};
+
+/** Returns the storage whose contents or size differ from `before`, whatever its name. */
+export const changedArrays = (scenario: Scenario, before: Scenario): ScenarioArray[] => {
+  const [now, unchanged] = [signaturesOf(scenario), new Set(signaturesOf(before))];
+  return scenario.arrays.filter((_, i) => !unchanged.has(now[i]));
+};
+
 export const fitVolumes = (scenario: Scenario, before: Scenario): void => {
   const [needs, earlier] = [volumeNeeds(scenario), volumeNeeds(before)];
-  const sumIn = (all: Map<string, number>, { luns }: ScenarioArray) =>
-    sumOf(luns, (it) => all.get(it.name) ?? 0);
-  const signature = (array: ScenarioArray, of: Scenario, all: Map<string, number>) =>
-    `${sumIn(all, array)} ${allocatedMB(array.luns)} ${capacityOf(array, of)}`;
-  const unchanged = new Set(before.arrays.map((array) => signature(array, before, earlier)));
-  for (const array of scenario.arrays) {
-    if (unchanged.has(signature(array, scenario, needs))) continue;
+  const replicas = Map.groupBy(scenario.vms, ({ replica }) => replica?.lun);
+  for (const array of changedArrays(scenario, before)) {
     for (const lun of array.luns) {
       const neededMB = needs.get(lun.name) ?? 0;
-      const hasGrown = neededMB > (earlier.get(lun.name) ?? 0) && neededMB * 1.1 > lun.sizeMB;
-      if (hasGrown || neededMB > lun.sizeMB) lun.sizeMB = Math.ceil((neededMB * HEADROOM) / GB) * GB;
+      // After a failover, each replica may need a file for its memory.
+      const wantedMB = neededMB + sumOf(replicas.get(lun.name) ?? [], ({ ramMB }) => ramMB);
+      const hasGrown = neededMB > (earlier.get(lun.name) ?? 0) && wantedMB * 1.1 > lun.sizeMB;
+      if (hasGrown || neededMB > lun.sizeMB) lun.sizeMB = Math.ceil((wantedMB * HEADROOM) / GB) * GB;
     }
     const capacityMB = capacityOf(array, scenario);
     if (!growsFreely(array) && allocatedMB(array.luns) > capacityMB) shrink(array.luns, capacityMB, needs);

@@ -52,7 +52,7 @@ export const setRole = (workspace: Workspace, vm: ScenarioVm, app: AppKey): void
   if (isController || vm.app === 'domain-controller') {
     workspace.changedRoles.add(vm);
     // A domain controller must not go back in time, as one that is saved may.
-    vm.offlineAction = isController ? 'shutDown' : 'save';
+    if (isController || isAssumed(vm, 'offlineAction')) vm.offlineAction = isController ? 'shutDown' : 'save';
   }
   vm.app = app;
   vm.antiAffinity = [...vm.antiAffinity.filter((it) => it !== was.apart), ...[typical.apart ?? []].flat()];
@@ -87,7 +87,7 @@ export const addMachine = (workspace: Workspace, text: string): ScenarioVm => {
     persistent: true,
     failoverThreshold: null,
     failoverPeriodMs: 6 * HOUR,
-    assumed: ['app', 'guest', 'ramMB', 'vcpus', 'diskMB', 'on'],
+    assumed: ['app', 'guest', 'ramMB', 'vcpus', 'diskMB', 'on', 'offlineAction'],
   };
   setRole(workspace, vm, roleIn(text) ?? OTHER_ROLE);
   workspace.scenario.vms.push(vm);

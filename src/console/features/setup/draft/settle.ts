@@ -4,6 +4,7 @@ import { carryingLoad } from '../../../../simulation/domain/setup/carry-load.ts'
 import { followRoles } from './directory.ts';
 import { fitVolumes, volumeNeeds } from './fit-volumes.ts';
 import { place } from './placement.ts';
+import { dropProposedReplicas, joinReplicaVolumes } from './replica-room.ts';
 import { giveVolumes, volumeKindOf, volumePicker, type VolumeKind } from './storage.ts';
 import { hostsOf, isCluster, mainOwner, ownersIn, Workspace, type Owner } from './workspace.ts';
 
@@ -69,6 +70,8 @@ export const settle = (workspace: Workspace, before: Scenario): void => {
     storeReplicas(workspace, owner, needs);
   }
   workspace.afterwards.forEach((step) => step());
+  dropProposedReplicas(workspace, before);
+  joinReplicaVolumes(workspace, before);
   fitVolumes(workspace.scenario, before);
   Object.assign(workspace.scenario, carryingLoad(workspace.scenario));
 };

@@ -1,4 +1,5 @@
 /** The table of virtual machines. */
+import { OFFLINE_ACTIONS } from '../../../../simulation/domain/clusters/group-settings.ts';
 import {
   appLabel,
   APPS,
@@ -10,7 +11,7 @@ import type { ScenarioVm } from '../../../../simulation/domain/scenario.ts';
 import { LARGEST } from '../../../../simulation/domain/versions/versions.ts';
 import { isAssumed } from '../../../../simulation/domain/setup/assumed.ts';
 import { count, GB, gbText, gigabytes } from '../draft/amounts.ts';
-import { checkField, choiceField, marked, numberColumn, numberField } from '../draft/fields.ts';
+import { checkField, choiceField, labelField, marked, numberColumn, numberField } from '../draft/fields.ts';
 import {
   addMachine,
   diskSizeOf,
@@ -166,6 +167,20 @@ const RARE: Column<ScenarioVm>[] = [
         vm,
         'guest',
         choiceField(GUESTS[vm.guest].label, guestChoices, (guest) => void (vm.guest = guest)),
+      ),
+  },
+  {
+    id: 'offlineAction',
+    title: 'When its host stops',
+    hint: 'A machine that is saved needs as much free disk as it has memory.',
+    kind: 'choice',
+    width: 130,
+    isRare: true,
+    field: (vm) =>
+      marked(
+        vm,
+        'offlineAction',
+        labelField(vm.offlineAction, OFFLINE_ACTIONS, (it) => void (vm.offlineAction = it)),
       ),
   },
   {

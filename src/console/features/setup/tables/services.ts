@@ -1,6 +1,6 @@
 /** The table of services, in the order in which they are recovered. */
 import { moneyOf } from '../../../../simulation/domain/business-figures/figures.ts';
-import { readAmount, typedText } from '../../../../simulation/domain/business-figures/typed-amount.ts';
+import { figureText, readAmount } from '../../../../simulation/domain/business-figures/typed-amount.ts';
 import { nameKey } from '../../../../simulation/domain/names.ts';
 import { CLIENT_LABELS, CURVE_LABELS } from '../../../../simulation/domain/services/setting-labels.ts';
 import { SERVICE_LIMITS, type ScenarioService } from '../../../../simulation/domain/services/settings.ts';
@@ -80,9 +80,9 @@ const cost: Column<ScenarioService> = {
   headings: 'cost|costperhour|hourlycost|kosten\\w*',
   field: (service, { scenario }) => {
     const { currency } = moneyOf(scenario.money ?? {});
-    const amount = service.costPerHour ?? assumedCostOf(scenario, service);
+    const amount = service.costPerHour ?? Math.round(assumedCostOf(scenario, service));
     return {
-      text: `${currency}${currency.length > 1 ? ' ' : ''}${typedText(amount)}`,
+      text: `${currency}${currency.length > 1 ? ' ' : ''}${figureText(amount, 'amount')}`,
       isAssumed: service.costPerHour === undefined,
       write: (text) => {
         if (text === '') return void delete service.costPerHour;

@@ -5,6 +5,11 @@ import { diceOf } from '../../../../simulation/engine/testing/dice.ts';
 import { watched } from '../../../../simulation/engine/testing/watched.ts';
 import { productDatacenter } from '../../../../testing/datacenters/product-datacenters.ts';
 import { sampleSize } from '../../../../testing/sample-size.ts';
+import { OFFLINE_ACTIONS } from '../../../../simulation/domain/clusters/group-settings.ts';
+import { forecastOfDraft } from '../../../../simulation/what-if/draft.ts';
+import { savedTextOf } from '../draft/problems.ts';
+import { replicaWarnings } from '../draft/replica-room.ts';
+import { Workspace } from '../draft/workspace.ts';
 import { Entering, proposed, WHOLESALER_MACHINES } from '../testing/entering.ts';
 import { CLUSTERS } from './clusters.ts';
 import { COMPANY } from './company.ts';
@@ -62,6 +67,39 @@ describe('a food wholesaler', () => {
     const run = watched(saved);
     run.reach(10 * MINUTE);
     expect(run.wrong).toEqual([]);
+  });
+
+  it('given disks with no room to save the replicas, then a warning says so, until the machines shut down instead', () => {
+    const entering = wholesaler();
+    const warnings = () => replicaWarnings(new Workspace(entering.saved));
+    expect(entering.saved.arrays.at(-1)!.luns).toMatchObject([{ sizeMB: 960 * 1_024 }]);
+    expect(warnings()).toEqual([
+      {
+        text: 'Not all replicas can start on OLD: 60 GB of disk are free, and saving the memory of SQL, ERP and SCAN takes 104 GB.',
+        saving: ['SQL', 'ERP', 'SCAN'],
+      },
+    ]);
+    const picking = () =>
+      forecastOfDraft(savedTextOf(entering.saved, entering.saved), {
+        subject: { kind: 'service', name: 'Picking' },
+        withDisasters: true,
+      }).disasters!.service!.fire.downtimeMs ?? Infinity;
+    expect(picking()).toBeGreaterThan(60 * MINUTE);
+    for (const name of ['SQL', 'ERP', 'SCAN'])
+      entering.type(MACHINES, name, { 'When its host stops': OFFLINE_ACTIONS.shutDown });
+    expect(warnings()).toEqual([]);
+    expect(picking()).toBeLessThan(22 * MINUTE);
+    entering.type(HOSTS, 'OLD', { 'Memory, GB': '64' });
+    expect(warnings()[0].text).toMatch(/63 GB of memory are free, and they need 1(09|10) GB/);
+  });
+
+  it('given its true disks before its machines, then our proposed replicas give way, and nothing is refused', () => {
+    const { saved } = new Entering(proposed({ secondSite: 'replicaHost' })).type(HOSTS, 'HVREPLICA01', {
+      'Own disks, GB': '960',
+    });
+    const kept = saved.vms.filter(({ replica }) => replica);
+    expect(kept.length).toBeGreaterThan(0);
+    expect(kept.reduce((sum, { diskMB, ramMB }) => sum + diskMB + ramMB, 0)).toBeLessThanOrEqual(960 * 1_024);
   });
 
   it('given one replica too many, then the size of the disks is wrong until it is repaired', () => {

@@ -14,7 +14,7 @@ import type {
   Strike,
   Verdict,
 } from './table.ts';
-import { targetFor, type OwnTargets } from '../../cost/model/own-targets.ts';
+import { targetFor, type OwnTargets } from '../../../simulation/domain/targets/own-targets.ts';
 
 /** Cost has no row for an attack. Like a fire, it takes the whole site. */
 const TARGET_OF = {

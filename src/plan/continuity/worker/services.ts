@@ -11,7 +11,7 @@ import {
 import { freeName } from '../../../simulation/what-if/changes/edit.ts';
 import { allowedFor } from '../model/judge.ts';
 import type { ServiceRow } from '../model/table.ts';
-import { hasOwnTargets } from '../../cost/model/own-targets.ts';
+import { hasOwnTargets } from '../../../simulation/domain/targets/own-targets.ts';
 
 /** Returns one service for the machines that have no known role, as in an import. It is down while any of them is. */
 const placeholderIn = (setup: Scenario): ScenarioService | undefined => {

@@ -3,7 +3,11 @@
 import { MINUTE, type SimMs } from '../../../simulation/domain/units.ts';
 import { FAILURES, type FailureOutcome, type FailureOutcomes, targetRowOf } from './table.ts';
 import { type TargetRow, TARGET_ROWS, type Targets } from '../../../simulation/domain/targets/targets.ts';
-import { hasOwnTargets, targetFor, type AppliedTarget } from './own-targets.ts';
+import {
+  hasOwnTargets,
+  targetFor,
+  type AppliedTarget,
+} from '../../../simulation/domain/targets/own-targets.ts';
 import { targetText } from './cell-text.ts';
 
 /** `unknown` counts as missed. Without targets, everything is `accepted`. */

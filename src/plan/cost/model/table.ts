@@ -16,7 +16,7 @@ import type { FailureCase, CaseCell, RisksJob } from '../../risks/model/analysis
 import type { FixCandidate } from '../../../simulation/domain/replay/applied-change.ts';
 import type { InventoryGap } from '../../risks/model/gaps.ts';
 import type { TargetRow, RetainableAsset } from '../../../simulation/domain/targets/targets.ts';
-import type { OwnTargets } from './own-targets.ts';
+import type { OwnTargets } from '../../../simulation/domain/targets/own-targets.ts';
 
 export const FAILURES = ['host', 'switch', 'storage', 'site', 'patching'] as const;
 export type FailureKind = (typeof FAILURES)[number];

@@ -43,7 +43,7 @@ import { playing } from './outcomes.ts';
 import { OwnParts } from './own-parts.ts';
 import { regroupedFile, regroupingsFor } from './regrouping.ts';
 import { fixCandidateText } from '../../risks/model/risk-text.ts';
-import { hasOwnTargets } from '../model/own-targets.ts';
+import { hasOwnTargets } from '../../../simulation/domain/targets/own-targets.ts';
 import { isServicePresent } from '../../../simulation/engine/business/services/defined.ts';
 
 /** One datacenter, which stands for two designs if it can stay on VMware. */

@@ -88,6 +88,10 @@ const STATUS_PARTS = {
     heading: 'No tested fix meets the target',
     texts: ['Compare other designs in Cost, or ease the target there.'],
   },
+  ofService: {
+    heading: 'No tested fix meets the target',
+    texts: ['Compare other designs in Cost, or ease the service’s target in Setup.'],
+  },
   unknown: {
     heading: 'This counts as missed',
     texts: ['Compare other designs in Cost, or accept the risk there.'],
@@ -108,7 +112,7 @@ export const targetCardOf = (
   const known =
     status === 'missed' && analysis.imported && isOfSingleHost(outcome.shown?.failure)
       ? CLUSTERING
-      : STATUS_PARTS[status];
+      : STATUS_PARTS[status === 'missed' && outcome.target.isOwn ? 'ofService' : status];
   const details = status === 'missed' && !isComplete ? { heading: 'Testing fixes…', texts: [] } : known;
   return {
     // With an offer, the figures of the fix already show the downtime.

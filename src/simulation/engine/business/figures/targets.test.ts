@@ -52,3 +52,13 @@ it('given targets that were stored without what stays, then they open whole, and
   accepted(engine, 'setTargets', { keepsStorage: false, keepsPlatform: true });
   expect(reopened()).toEqual({ ...before, keepsStorage: false, keepsPlatform: true });
 });
+
+it('given only services with their own targets, then nothing more is asked, and every other risk is accepted', () => {
+  expect(Object.values(targetsIn(opened('wholesaler').world).targets!)).toEqual([
+    null,
+    null,
+    null,
+    null,
+    null,
+  ]);
+});

@@ -15,15 +15,20 @@ import { refuse, type CommandRule } from '../../checks/command-rule.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import type { World } from '../../kernel/world.ts';
 import { totalExposure, hourOriginIn, moneyIn } from './figures.ts';
+import { hasOwnTargets } from '../../../domain/targets/own-targets.ts';
 
 const isOwned = (world: ReadWorld): boolean => world.alreadyOwned ?? world.datacenter.imported !== undefined;
+
+/** Targets that services have of their own are enough to judge by. Every other risk is then accepted. */
+const impliedTargets = ({ services = [] }: ReadWorld): Targets | null =>
+  services.some((it) => it.until === undefined && hasOwnTargets(it)) ? forEachTarget(() => null) : null;
 
 export const targetsIn = (world: ReadWorld): PresentTargets => {
   const money = moneyIn(world);
   // An entered hourly cost also counts for machines that belong to no service.
   const workingHour = workingCost(totalExposure(world, money), money).total || money.costOfWorkingHour;
   return {
-    targets: world.targets ?? null,
+    targets: world.targets ?? impliedTargets(world),
     targetsAssumed: world.targets !== undefined && world.targetsAssumed === true,
     alreadyOwned: isOwned(world),
     keepsStorage: world.keepsStorage ?? null,

@@ -1,6 +1,6 @@
 /** The targets that a service has of its own. Cost and Continuity both judge by them. */
-import type { Service } from '../../../simulation/domain/services/service.ts';
-import type { Targets } from '../../../simulation/domain/targets/targets.ts';
+import type { Service } from '../services/service.ts';
+import type { Targets } from './targets.ts';
 
 export type OwnTargets = Pick<Service, 'downtimeMinutes' | 'lostWorkMinutes'>;
 

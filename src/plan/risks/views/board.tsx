@@ -4,7 +4,7 @@ import type { Analysis } from '../model/analysis.ts';
 import { firstRow, rowLabelOf } from '../model/page/page.ts';
 import { riskRowsOf, type ClusterMembers } from '../model/page/rows.ts';
 import { isWithinTarget, type TargetPage } from '../model/page/target-page.ts';
-import type { TileId } from '../model/page/tiles.ts';
+import { isOfContinuity, type TileId } from '../model/page/tiles.ts';
 import { LinkButton } from '../../../console/ui/controls/link-button.tsx';
 import { Folds, type Fold } from '../../components/plan-page/folds.tsx';
 import { PlanHeadline } from '../../components/plan-page/plan-page.tsx';
@@ -29,6 +29,7 @@ type BoardProps = {
   targetPage: TargetPage | null;
   verdict: string | null;
   onSetTargets: () => void;
+  onContinuity: () => void;
   /** The collapsible sections. The first lists all failures. */
   folds: readonly Fold[];
   watch: WatchFailure;
@@ -47,6 +48,7 @@ export function RiskBoard({
   targetPage,
   verdict,
   onSetTargets,
+  onContinuity,
   folds,
   ...rest
 }: BoardProps) {
@@ -112,6 +114,7 @@ export function RiskBoard({
           {picture({ cluster: row.cluster, marks, onChoose: choose })}
           <RiskCard
             card={card}
+            onContinuity={page.chosen && isOfContinuity(page.chosen) ? onContinuity : undefined}
             isOptional={targetPage !== null && !page.gainsTarget && !card.fix?.trial.repairs}
             {...rest}
           />

@@ -7,6 +7,7 @@ import { Answers } from './imported.tsx';
 import { Price } from './prices.tsx';
 import type { WatchFailure } from './risk-list.tsx';
 import { wholeFigures } from '../../../console/ui/text/whole-figures.ts';
+import { LinkButton } from '../../../console/ui/controls/link-button.tsx';
 
 type CardProps = {
   card: RiskCardData;
@@ -15,6 +16,8 @@ type CardProps = {
   watch: WatchFailure;
   applying: FixControls;
   onImport: () => void;
+  /** Set if Continuity has the verdict on this failure. */
+  onContinuity: (() => void) | undefined;
 };
 
 function Figure({ title, value, unit, note }: CardFigure & { title: string }) {
@@ -46,7 +49,7 @@ function Fix({ fix: { heading, text, change, trial, script } }: { fix: CardFix }
   );
 }
 
-export function RiskCard({ card, isOptional, watch, applying, onImport }: CardProps) {
+export function RiskCard({ card, isOptional, watch, applying, onImport, onContinuity }: CardProps) {
   const { parts, place, fix, needsFiles, question } = card;
   return (
     <section className="risks-card" aria-label="The chosen failure">
@@ -77,6 +80,7 @@ export function RiskCard({ card, isOptional, watch, applying, onImport }: CardPr
         )}
         {place !== null && <Button onClick={() => watch(place)}>Watch it fail</Button>}
         {place !== null && fix?.remedy && <Button onClick={() => watch(place, fix.remedy)}>Compare</Button>}
+        {onContinuity && <LinkButton onClick={onContinuity}>See Continuity</LinkButton>}
       </div>
       {question && (
         <div className="risks-part risks-question">

@@ -159,6 +159,7 @@ export function RisksView(props: RisksViewProps) {
             targetPage={targetPage}
             verdict={isPlaceholder ? costVerdictOf(decision).headline : null}
             onSetTargets={() => goTo('cost')}
+            onContinuity={() => goTo('continuity')}
             folds={folds}
             onImport={onImport}
           />

@@ -17,14 +17,13 @@ import { evidenceText, evidenceFixText } from '../evidence-text.ts';
 import { overloadOf } from '../margin.ts';
 import { appliesToCluster, decidingIn, originText } from '../origins.ts';
 import { questionsOf, type OpenQuestion } from '../../../inventory-facts/model/in-risks.ts';
-import { recoveryText } from '../recovery.ts';
 import { fixScriptOf } from '../script.ts';
 import { lostDisksText, caseCellText, caseDowntimeText, lostWorkText } from '../text.ts';
 import { fixFor } from '../risk-text.ts';
 import { fixLabels, type FixLabels } from './fix-text.ts';
 import { fixOf, type RiskSummary } from './risk.ts';
 import type { RiskRow } from './rows.ts';
-import { importFindingsOf } from './tiles.ts';
+import { importFindingsOf, isOfContinuity } from './tiles.ts';
 
 export type CardFigure = { value: string; unit: string; note: string };
 
@@ -133,7 +132,7 @@ const effectOf = (analysis: Analysis, row: RiskRow, risk: RiskSummary): RiskCard
   const [cell, { state, point, others }] = [risk.cell!, risk];
   const staying = cell.machines.filter(staysDown);
   const elsewhere = staying.filter(({ name }) => !row.machines.has(name)).length;
-  const reason = cell.recovery ? recoveryText(cell.recovery) : reasonText(point?.reasons ?? cell.reasons);
+  const reason = reasonText(point?.reasons ?? cell.reasons);
   return part(
     titleOf(analysis.cases[risk.place!]),
     sentences(
@@ -208,17 +207,17 @@ export const riskCardOf = (analysis: Analysis, row: RiskRow, risk: RiskSummary):
   const fix = overload ? evidenceFixOf(analysis, row, overload) : cardFixOf(analysis, row, risk);
   const isVerdict = isFromFiles || (kind === 'host' && state === 'fine' && row.verdict?.survives === true);
   const remedy = state === 'weak' && !isVerdict && !fix && point?.remedy;
+  const advice = () => {
+    if (isOfContinuity(kind)) return IN_CONTINUITY;
+    return analysis.imported && isOfSingleHost(analysis.cases[place])
+      ? CLUSTERING
+      : part('The simulator has no fix for this', remedy && remedy.advice);
+  };
   const isOpen = isVerdict && state === 'unsure';
   return {
     parts: [
       ...(isVerdict ? verdictParts(analysis, row) : [effectOf(analysis, row, risk)]),
-      ...(remedy
-        ? [
-            analysis.imported && isOfSingleHost(analysis.cases[risk.place!])
-              ? CLUSTERING
-              : part('The simulator has no fix for this', remedy.advice),
-          ]
-        : []),
+      ...(remedy ? [advice()] : []),
       ...(risk.cell!.verdict === 'losesDisks'
         ? [
             part(
@@ -259,4 +258,9 @@ export const isOfSingleHost = (one?: FailureCase): boolean =>
 export const CLUSTERING = {
   heading: 'These machines need a cluster',
   texts: ['Cost tests and prices the ways to get one.'],
+};
+
+const IN_CONTINUITY = {
+  heading: 'How long each service is down',
+  texts: ['Continuity plays the recovery, and says what to buy first.'],
 };

@@ -7,7 +7,6 @@ import { MINUTE } from '../../../../simulation/domain/units.ts';
 import { isSingle, caseLossOf, type Analysis, type CaseKind } from '../analysis.ts';
 import { decidingIn } from '../origins.ts';
 import { cellLabel, caseDowntimeText, KIND_LABELS, VERDICT_LABELS, verdictLabel } from '../text.ts';
-import { withoutWayBack } from '../recovery.ts';
 import { otherWeaknesses } from '../risk-text.ts';
 import { fixLabels } from './fix-text.ts';
 import { fixOf, type RiskSummary } from './risk.ts';
@@ -55,6 +54,9 @@ const OF_SEVERAL: Partial<Record<CaseKind, string>> = {
 const ORDER = Object.keys(TITLES);
 const OTHER_ORDER = ['pair', 'maintenance', 'switch', 'site', 'array', ...ORDER];
 
+/** Risks shows which machines these failures stop. How long each service is down is for Continuity to say. */
+export const isOfContinuity = (kind: TileId): boolean => kind === 'array' || kind === 'site';
+
 const QUESTIONS: Partial<Record<CaseKind, string>> = {
   switch: 'Are there two?',
   path: 'Are there two?',
@@ -80,20 +82,17 @@ const unsureNote = (
 };
 
 const weakNote = (
-  { cases, isComplete, broken }: Analysis,
+  { isComplete, broken }: Analysis,
   row: RiskRow,
   risk: RiskSummary,
   isRunning: boolean,
 ): string => {
-  const [fix, { point, cell }, [fault]] = [fixOf(risk), risk, cases[risk.place!].faults];
+  const [fix, { point, cell }] = [fixOf(risk), risk];
   if (cell!.verdict === 'losesDisks') return 'The copy is incomplete';
-  if (cell!.recovery?.lacksStore === false && withoutWayBack(cell!.recovery).length > 0) return 'No way back';
   if (fix) return `Fix: ${fixLabels(fix, row.hosts.size, broken).name}`;
+  if (isOfContinuity(risk.kind)) return 'See Continuity';
   if (!point?.remedy && !isComplete) return isRunning ? 'Testing fixes…' : 'No fix was tested';
   if (cell!.failover) return 'Despite a manual failover';
-  if (fault.fault === 'datacenterDestroyed') return 'Needs a second site';
-  if (fault.fault === 'arrayDown')
-    return row.copied.has(String(fault.array)) ? 'Cannot fail over' : 'Needs a second copy';
   return cell!.verdict === 'unprotected' ? VERDICT_LABELS.unprotected : 'No tested fix';
 };
 

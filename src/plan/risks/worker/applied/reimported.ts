@@ -24,7 +24,7 @@ const isSuperseded = (fix: Fix, { assumptions = [] }: Scenario): boolean =>
       !answered && topic === fix.assumption.topic && cluster === fix.assumption.cluster,
   );
 
-/** Setup and an applied fix move services, figures, targets and backup stores from the actions into the file. */
+/** Setup and an applied fix move services, figures, targets, stores and the runbook from the actions into the file. */
 const withCompanyOf = (before: Scenario, imported: Scenario): Scenario => {
   const { services, money } = businessFor(imported, before);
   const backupStores = storesFor(imported.vms, before);
@@ -32,6 +32,7 @@ const withCompanyOf = (before: Scenario, imported: Scenario): Scenario => {
     ...imported,
     ...(backupStores.length > 0 && { backupStores }),
     ...storedTargets(before),
+    ...(before.runbook && { runbook: before.runbook }),
     ...(services && { services }),
     ...(money && { money: { ...money, sizedFor: undefined, ...imported.money } }),
   };

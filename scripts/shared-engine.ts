@@ -14,6 +14,9 @@ export const RUN_IN_THE_PAGE = [
   'src/present/story/seekable-run.ts',
   'src/learn/lesson/progress.ts',
   'src/learn/practice/draw-case.ts',
+  // These need no engine, but the page would carry the schemas and checks of files a second time.
+  'src/simulation/scenario/parse.ts',
+  'src/learn/drill/read.ts',
 ];
 
 /** They save requests. A group takes along all that its module imports, unless an earlier group has it. */

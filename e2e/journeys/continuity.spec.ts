@@ -1,6 +1,10 @@
 /** A director reads what each disaster does to each service, and the administrator buys the first purchase. */
 import { expect, test } from '@playwright/test';
+import { axeFindings } from '../axe.ts';
 import { Lab } from '../console.ts';
+import { settled } from '../layout.ts';
+import { expectPaper, readyReport } from '../report.ts';
+import { Stage } from '../stage.ts';
 
 test('given the wholesaler, when the first purchase is entered, then ransomware has the way back that it promised', async ({
   page,
@@ -48,4 +52,32 @@ test('given the wholesaler, when the first purchase is entered, then ransomware 
       runbook: { contacts: [{ phone: '555-0110' }] },
     });
   });
+});
+
+test('given the wholesaler, then its plan fits five pages, and each beat of its talk fits a projector', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  const lab = await Lab.open(page);
+  await lab.openDatacenter('Food wholesaler');
+  await page.goto('#/continuity');
+
+  await test.step('the paper', async () => {
+    await page.getByRole('button', { name: 'Report…' }).click();
+    await readyReport(page);
+    await expect(page.getByRole('article', { name: 'Continuity plan' })).toContainText('No copy');
+    expect(await axeFindings(page)).toEqual([]);
+    await expectPaper(page, 5);
+    await page.keyboard.press('Escape');
+  });
+
+  await page.getByRole('button', { name: 'Present this plan' }).click();
+  const stage = new Stage(page);
+  await expect(stage.sentence).toHaveText(/^We run 3\sservices/);
+  for (let beat = 2; beat <= 8; beat += 1) {
+    await stage.skip();
+    await settled(page);
+    expect.soft(await stage.faults(), `beat ${beat}`).toEqual([]);
+  }
+  await expect(stage.sentence).toHaveText('Only a real test can confirm these times.');
 });

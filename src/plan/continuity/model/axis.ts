@@ -16,7 +16,7 @@ export type RunbookAxis = {
 /** The width of one broken wait, and the most that all of them take together. */
 const BROKEN = { each: 0.2, all: 0.5 };
 /** The width of a label. */
-const TICK_ROOM = 0.19;
+const TICK_ROOM = 0.24;
 
 export const axisOf = (steps: readonly Span[]): RunbookAxis => {
   const edges = [...new Set([0, ...steps.flatMap(({ fromMs, toMs }) => [fromMs, toMs])])].sort(

@@ -1,5 +1,5 @@
 /** The boards of the talk about continuity, in the words of its table. */
-import { formatCount } from '../../../lib/format/format.ts';
+import { formatCount, formatQuantity } from '../../../lib/format/format.ts';
 import { capitalized } from '../../../plan/continuity/model/cause.ts';
 import { columnsIn, isMiss } from '../../../plan/continuity/model/judge.ts';
 import { worstRows } from '../../../plan/continuity/model/rows.ts';
@@ -63,7 +63,7 @@ export const purchaseBoard = (table: Continuity, { title, price, perYear, change
       ...labeled(before.service, 'Service'),
       values: [columnTitle(before.failure), spokenCell(table, before), spokenCell(table, after)],
     })),
-    note: `${more > 0 ? `It changes ${formatCount(more)} more. ` : ''}The price is an estimate: get a quote.`,
+    note: `${more > 0 ? `Also changed: ${formatQuantity(more, 'other result')}. ` : ''}✗ falls short. The price is an estimate: get a quote.`,
   };
 };
 

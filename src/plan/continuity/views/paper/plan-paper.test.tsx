@@ -47,6 +47,7 @@ it('given the wholesaler, then page 1 has every cell of the table, and each fail
   expect(runbooks.map((page) => textsIn(page, '.plan-paper-steps tbody th > span'))).toEqual(
     columnsIn(table).map(({ worst }) => runbookOf(table, worst!).steps.map(({ text }) => text)),
   );
+  expect(runbooks[1].textContent).toMatch(/and 5 more.*All: (\w+, ){6}\w+ and \w+/);
   expect(runbooks[2].textContent).toMatch(
     /No step brings back Files\..*Buying an immutable cloud backup would help/,
   );

@@ -67,6 +67,15 @@ function Owner({ own, role, owner, phone }: RunbookStep) {
   return <small data-blank>{role ? ROLES[role] : 'Owner'}:</small>;
 }
 
+/** More names would not leave room for eleven steps on a page. */
+const MAX_MACHINES = 16;
+
+/** Whoever works from the paper has no console in which to look up "5 more". */
+function Machines({ machines }: RunbookStep) {
+  const all = listed(machines, MAX_MACHINES);
+  return all !== listed(machines) && <small>All: {all}</small>;
+}
+
 export function Steps({ steps }: { steps: readonly RunbookStep[] }) {
   const axis = axisOf(steps);
   return (
@@ -95,6 +104,7 @@ export function Steps({ steps }: { steps: readonly RunbookStep[] }) {
               <td>{i + 1}</td>
               <th scope="row">
                 <span data-private={step.own !== null || undefined}>{step.text}</span> <Owner {...step} />
+                <Machines {...step} />
               </th>
               <Timing step={step} axis={axis} />
               <td aria-label="Blank" />

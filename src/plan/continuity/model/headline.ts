@@ -9,8 +9,6 @@ import { failuresWorstFirst } from './rows.ts';
 import type { Cell, Column, Continuity, Strike } from './table.ts';
 import { downtimeText, FAILURE_PHRASES, limitText, spanText } from './text.ts';
 
-export { ATTACK_CAVEAT } from './text.ts';
-
 const lacksCopy = ({ verdict }: Cell): boolean => verdict === 'noCopy';
 
 /** Such as `no service comes back`. */

@@ -5,7 +5,7 @@ import type { Contact, OwnRunbook, OwnStep, StepRole } from './runbook.ts';
 /** An own step by its index, or the simulated steps of a role. */
 export type OwnedStep = { own: number | null; role: StepRole | null };
 
-export const contactNamed = ({ contacts }: OwnRunbook, name: string | undefined): Contact | undefined =>
+const contactNamed = ({ contacts }: OwnRunbook, name: string | undefined): Contact | undefined =>
   contacts.find((it) => name !== undefined && nameKey(it.name) === nameKey(name));
 
 /** Returns who takes a step. */

@@ -4,10 +4,10 @@ import { Icon } from '../../../../console/ui/controls/icons.tsx';
 import { formatQuantity } from '../../../../lib/format/format.ts';
 import { listed } from '../../../../simulation/domain/text/listed.ts';
 import { FATE_LABELS, fateOf } from '../../model/copies.ts';
-import { ATTACK_CAVEAT, paperLeadOf } from '../../model/headline.ts';
+import { paperLeadOf } from '../../model/headline.ts';
 import type { worstRows } from '../../model/rows.ts';
 import type { Continuity, CopyFate } from '../../model/table.ts';
-import { columnTitle } from '../../model/text.ts';
+import { ATTACK_CAVEAT, columnTitle } from '../../model/text.ts';
 import { Footer, Pairs, type PageNumber } from './parts.tsx';
 import { Results } from './results.tsx';
 

@@ -14,6 +14,7 @@ export type ViewTitle =
   | 'Jobs'
   | 'Services'
   | 'Risks'
+  | 'Continuity'
   | 'Cost'
   | 'Validation'
   | 'Events'
@@ -27,7 +28,7 @@ type Reproduction = { at: number; commands: unknown[]; datacenter: { startsAt: s
 const SHARED = {
   'Jobs and Events': ['Jobs', 'Events', 'Outages'],
   Storage: ['Storage', 'Backups'],
-  Plan: ['Risks', 'Cost'],
+  Plan: ['Risks', 'Continuity', 'Cost'],
 };
 
 const GRIDS = {

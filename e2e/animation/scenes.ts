@@ -322,6 +322,14 @@ picture('risks', {}, async ({ lab, page, view }) => {
   return view;
 });
 
+picture('continuity', { file: sample('wholesaler') }, async ({ lab, page, view }) => {
+  await page.setViewportSize({ width: 1280, height: 600 });
+  await lab.show('Continuity');
+  await expect(page.getByRole('button', { name: 'Present this plan' })).toBeEnabled();
+  await page.getByRole('region', { name: 'Purchases' }).getByRole('button').first().focus();
+  return view;
+});
+
 picture('plan', {}, async ({ lab, page, view }) => {
   await openOn2025(lab);
   await lab.show('Cost');

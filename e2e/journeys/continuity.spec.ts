@@ -11,7 +11,7 @@ test('given the wholesaler, when the first purchase is entered, then ransomware 
 }) => {
   const lab = await Lab.open(page);
   await lab.openDatacenter('Food wholesaler');
-  await page.goto('#/continuity');
+  await lab.show('Continuity');
   const table = page.getByRole('table', { name: 'Services and failures' });
   const afterAttack = table
     .getByRole('row', { name: /^Picking/ })
@@ -30,7 +30,7 @@ test('given the wholesaler, when the first purchase is entered, then ransomware 
     await page.keyboard.type('555-0110');
     await page.keyboard.press('Enter');
     await expect
-      .poll(() => lab.read<{ runbook?: object }>('datacenter/setup').then(({ runbook }) => runbook))
+      .poll(() => lab.read<{ runbook?: object }>('/datacenter/setup').then(({ runbook }) => runbook))
       .toMatchObject({ contacts: [{ name: 'Night shift', phone: '555-0110' }] });
   });
 
@@ -48,7 +48,7 @@ test('given the wholesaler, when the first purchase is entered, then ransomware 
     await page.keyboard.press('Enter');
     await page.getByRole('button', { name: 'Save setup' }).click();
     await expect(afterAttack).toHaveText(promised);
-    expect(await lab.read('datacenter/setup')).toMatchObject({
+    expect(await lab.read('/datacenter/setup')).toMatchObject({
       runbook: { contacts: [{ phone: '555-0110' }] },
     });
   });
@@ -60,7 +60,7 @@ test('given the wholesaler, then its plan fits five pages, and each beat of its 
   await page.setViewportSize({ width: 1280, height: 720 });
   const lab = await Lab.open(page);
   await lab.openDatacenter('Food wholesaler');
-  await page.goto('#/continuity');
+  await lab.show('Continuity');
 
   await test.step('the paper', async () => {
     await page.getByRole('button', { name: 'Report…' }).click();

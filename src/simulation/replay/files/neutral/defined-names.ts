@@ -38,15 +38,34 @@ const defineVirtualCenters = (
   }
 };
 
+const addedSites = (actions: readonly ActionInput[]) =>
+  actions.flatMap(({ action, fields }) => (action === 'addSite' ? (fields as ActionArgs['addSite']) : []));
+
+/**
+ * Placement breaks ties between hosts by name, so the neutral names keep their order. The hosts of an added site begin
+ * with SITE, so those that follow them need a later stem.
+ */
+const defineHosts = (
+  names: NeutralNames,
+  hosts: readonly string[],
+  actions: readonly ActionInput[],
+): void => {
+  const ofSites = addedSites(actions).map(
+    ({ name }) => namesInSite(name, 0).find(([kind]) => kind === 'host')![1],
+  );
+  const stems = Map.groupBy(hosts.toSorted(), (host) =>
+    ofSites.some((it) => it < host) ? 'VMHOST' : 'HOST',
+  );
+  for (const [stem, some] of stems) names.define(stem, some);
+};
+
 /** The hosts, arrays, domain controller and link of an added site are named after the site. */
 const defineSites = (
   names: NeutralNames,
   { sites, arrays }: Scenario,
   actions: readonly ActionInput[],
 ): void => {
-  const added = actions.flatMap(({ action, fields }) =>
-    action === 'addSite' ? (fields as ActionArgs['addSite']) : [],
-  );
+  const added = addedSites(actions);
   names.define('Site', [...namesOf(sites), ...added.flatMap(({ firstSite, name }) => [firstSite, name])]);
   for (const { name: site } of added) {
     const neutral = namesInSite(names.of(site, 'Site'), arrays.length);
@@ -83,8 +102,7 @@ export const definedNames = (scenario: Scenario, journal: readonly SavedAction[]
   const names = new NeutralNames();
   const luns = scenario.arrays.flatMap((array) => array.luns);
   defineVirtualCenters(names, scenario, actions);
-  // Placement breaks ties between hosts by name, so the neutral names keep the same order.
-  names.define('HOST', all(scenario.hosts, 'host').toSorted());
+  defineHosts(names, all(scenario.hosts, 'host'), actions);
   names.define('CLUSTER', [
     ...all(scenario.clusters, 'cluster'),
     ...scenario.hosts.flatMap(({ esx }) => esx?.cluster ?? []),

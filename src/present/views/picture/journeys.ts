@@ -136,7 +136,8 @@ export const journeysOf = (
 export const backupMarks = (panel: PlacedPanel): Partial<StageMarks> => {
   const machine = panel.machines.find(
     ({ vm }) =>
-      (vm.backupWork && isRestore(vm.backupWork)) || (vm.lastRestore?.at ?? -1) >= panel.view.newsSince,
+      (vm.backupWork && isRestore(vm.backupWork)) ||
+      (vm.lastRestore !== null && vm.lastRestore.point !== null && vm.lastRestore.at >= panel.view.newsSince),
   );
   if (!machine) return {};
   const [cell, lane] = [cellOf(panel, machine.host)!, hostLaneOf(panel, machine.host)];

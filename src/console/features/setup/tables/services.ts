@@ -1,4 +1,6 @@
 /** The table of services, in the order in which they are recovered. */
+import { formatCount, formatQuantity } from '../../../../lib/format/format.ts';
+import { isForStaff } from '../../../../simulation/domain/services/people.ts';
 import { moneyOf } from '../../../../simulation/domain/business-figures/figures.ts';
 import { figureText, readAmount } from '../../../../simulation/domain/business-figures/typed-amount.ts';
 import { nameKey } from '../../../../simulation/domain/names.ts';
@@ -71,6 +73,22 @@ const needs: Column<ScenarioService> = {
       },
     }),
 };
+
+const people = numberColumn<ScenarioService>(
+  'users',
+  count(0, SERVICE_LIMITS.users),
+  { title: 'People', width: 62, headings: 'users|staff|benutzer|personen' },
+  (service, users, { scenario }) => {
+    const staff = scenario.money?.employees;
+    if (!staff || users <= staff || users === service.users || !isForStaff(service))
+      return void (service.users = users);
+    return {
+      reason: `The company has only ${formatQuantity(staff, 'person', 'people')}.`,
+      next: 'Count customers in the cost of an hour instead.',
+      repair: { label: `Use ${formatCount(staff)}`, text: String(staff) },
+    };
+  },
+);
 
 const cost: Column<ScenarioService> = {
   id: 'costPerHour',
@@ -165,11 +183,7 @@ const COLUMNS = [
     headings: 'name|(business)?process|prozess|dienst',
   }),
   needs,
-  numberColumn<ScenarioService>('users', count(0, SERVICE_LIMITS.users), {
-    title: 'People',
-    width: 62,
-    headings: 'users|staff|benutzer|personen',
-  }),
+  people,
   cost,
   target('downtimeMinutes', 'Downtime allowed', 'rto|(max|maximum|target)?downtime(target)?|target'),
   target('lostWorkMinutes', 'Lost work allowed', 'rpo|(max|maximum)?(lostwork|dataloss)'),

@@ -122,6 +122,14 @@ describe('a food wholesaler', () => {
     expect(draft.scenario.vms.find(({ name }) => name === 'TS2')!.ramMB).toBe(32_768);
   });
 
+  it('given more people for a service than the company has, then they are refused until it has them', () => {
+    const entering = wholesaler().type(SERVICES, 'Picking', { People: '400' });
+    expect(entering.draft.refused).toMatchObject([
+      { refusal: { reason: expect.stringMatching(/only 180\speople/), repair: { label: 'Use 180' } } },
+    ]);
+    expect(entering.type(COMPANY, 'Company', { People: '400' }).saved.services![0].users).toBe(400);
+  });
+
   it('given a refused size, when a host gets enough memory, then the size is taken', () => {
     const entering = wholesaler().type(MACHINES, 'SQL', { 'Memory, GB': '300' });
     expect(entering.problems).toHaveLength(1);

@@ -28,7 +28,7 @@ export const PHRASES = {
     'physical server': /The physical /g,
     'lost quorum': /lost quorum/g,
   },
-  states: { 'host is off': /no power|shut down/gi },
+  states: { 'host is off': /no power|shut down|destroyed|by ransomware|after the attack/gi },
 };
 
 const ALL = { ...PHRASES.claims, ...PHRASES.sentences, ...PHRASES.services, ...PHRASES.states };

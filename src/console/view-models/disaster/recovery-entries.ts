@@ -31,9 +31,9 @@ const entry = (name: RecoveryEntry['name'], args: RecoveryEntry['args'] = {}): R
 
 export type RecoveryJob = 'replaceHardware' | 'containAttack' | 'recoverDirectory';
 
-/** Returns the job that a disaster needs next, or null while one is running. */
+/** Returns the job that a disaster needs next, or null while one is running, or an attack has not been noticed. */
 export const recoveryJobOf = ({ work, attack }: ActiveFault): RecoveryJob | null => {
-  if (work) return null;
+  if (work || attack?.isNoticed === false) return null;
   if (!attack) return 'replaceHardware';
   return attack.containedAt === null ? 'containAttack' : 'recoverDirectory';
 };

@@ -56,7 +56,7 @@ export type RebuildQueue = {
   until: SimMs;
 };
 
-export type Attack = { breakInAt: SimMs; noticedAt: SimMs; containedAt: SimMs | null };
+export type Attack = { breakInAt: SimMs; noticedAt: SimMs; isNoticed: boolean; containedAt: SimMs | null };
 
 export const RECOVERY_STAGES = ['replacing', 'copyingBack', 'containing', 'directory'] as const;
 

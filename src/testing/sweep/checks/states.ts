@@ -118,6 +118,13 @@ const groupOf = ({ vm, world }: Case) => (vm.group === null ? undefined : world.
 
 const VM_DIFFERENCES: readonly Difference[] = [
   {
+    reason: 'A machine without files shows the progress of its restore or reinstallation, or its place in the queue.',
+    views: ['tile', 'list'],
+    shows: 'moving',
+    of: ['failed', 'stopped'],
+    when: ({ vm }) => vm.loss?.rebuild !== undefined,
+  },
+  {
     reason: 'A migration, or work on its files, is shown with its progress, whether or not the machine runs.',
     views: ['tile', 'list'],
     shows: 'moving',
@@ -231,6 +238,7 @@ const ofStage = ({ vm, shown: { stage, tile } }: Case, condition: VmCondition): 
 
 /** After a failure, pictures leave a machine on the node where it last ran, although a node in another site may own its group. */
 const drawnHostOf = ({ vm, world: { hosts } }: Case, owner: string): string => {
+  if (vm.loss) return vm.loss.rebuild?.work?.host ?? vm.lastHost;
   const hasFailed = vmHost(vm.phase) === null && vm.outage?.planned === false;
   const isEvicted = hosts[vm.lastHost]?.cluster === null;
   return hasFailed && !isEvicted && hosts[owner]?.site !== hosts[vm.lastHost]?.site ? vm.lastHost : owner;

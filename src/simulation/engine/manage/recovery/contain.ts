@@ -15,7 +15,10 @@ import { suspend } from '../replica/pause.ts';
 import { beginStage } from './stages.ts';
 
 /** Rule: somebody has noticed the attack. The event tells plans and views that containing it is possible now. */
-export const attackNoticed: Rule = (ctx) => void ctx.emit('attackNoticed', {});
+export const attackNoticed: Rule = (ctx) => {
+  ctx.edit('faults', attackIn(ctx.world)!.id).attack!.isNoticed = true;
+  ctx.emit('attackNoticed', {});
+};
 
 /** Pauses each replication that has a copy to lose, so that no encrypted data replaces it. */
 const pauseReplicas = (ctx: Ctx, cause: CauseId): void => {

@@ -70,7 +70,9 @@ export const rebuildQueue = z
   .meta({ description: 'The machines that the job has yet to restore or install, in order' });
 
 export const recoveryFields = {
-  attack: z.object({ breakInAt: pastTime, noticedAt: simMs, isNoticed: z.boolean(), containedAt: simMs.nullable() }).optional(),
+  attack: z
+    .object({ breakInAt: pastTime, noticedAt: simMs, isNoticed: z.boolean(), containedAt: simMs.nullable() })
+    .optional(),
   work: z
     .object({
       job: jobId,

@@ -41,7 +41,7 @@ type Sample = 'replica' | 'two-sites' | 'three-nodes';
 
 /** Opens a sample, and records its losses as the report does. */
 const open = (sample: Sample, pick: string | Dice) => {
-  const engine = createEngine(productDatacenter(sample));
+  const engine = createEngine({ ...productDatacenter(sample), backupStores: [] });
   const { world } = engine;
   const vm: VmId =
     typeof pick === 'string'

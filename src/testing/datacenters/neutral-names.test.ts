@@ -12,9 +12,11 @@ import { WORLD_VERSION } from '../../simulation/engine/kernel/world.ts';
 import { storedForm } from '../../simulation/engine/stored/form.ts';
 import { diceOf, type Dice } from '../../simulation/engine/testing/dice.ts';
 import { nextWait, ACTION_GENERATORS } from '../../simulation/engine/testing/random-actions.ts';
+import { DISASTER_GENERATORS } from '../../simulation/engine/testing/random-disasters.ts';
+import { accepted } from '../../simulation/engine/testing/run.ts';
 import { randomScenario } from '../../simulation/engine/testing/random-scenario.ts';
 import { renamedTexts, renamer } from '../../lib/format/renamer.ts';
-import type { CommandName } from '../../simulation/protocol/commands.ts';
+import type { Args, CommandName } from '../../simulation/protocol/commands.ts';
 import type { Saved, SavedAction } from '../../simulation/protocol/saved.ts';
 import { runCase } from '../../simulation/replay/conditions/run-case.ts';
 import { askFiles } from '../../simulation/replay/files/client.ts';
@@ -83,19 +85,28 @@ const savedOf = (scenario: Scenario, engine: Engine, actions: SavedAction[] = []
   return save({ record, entries: storedEntriesOf(actions, 1), engine }, storedForm);
 };
 
-/** A history of random actions of all kinds, with a branch that ends halfway. */
+/** Without a disaster, most of its actions would only be refused. */
+const DRAWN = Object.keys(ACTION_GENERATORS).filter(
+  (name) => !(name in DISASTER_GENERATORS),
+) as CommandName[];
+
+/** A history of a backup store and random actions, with a branch that ends halfway. */
 const lived = (seed: string) => {
   const dice = diceOf(`${seed}/names`);
   const scenario = marked(randomScenario(seed), dice);
   const engine = createEngine(scenario);
-  const actions: SavedAction[] = [];
+  const store: Args<'addBackupStore'> = {
+    name: 'NASzqx',
+    protection: 'offline',
+    firstAt: '03:30',
+    machines: ['vm:1'],
+  };
+  accepted(engine, 'addBackupStore', store);
+  const actions: SavedAction[] = [{ at: 0, name: 'addBackupStore', args: store }];
   const act = (tries: number): Saved => {
     for (let i = 0; i < tries; i += 1) {
       engine.runUntil(engine.world.now + Math.min(MINUTE, nextWait(engine, dice)));
-      const order = ACTION_GENERATORS[dice.pick(Object.keys(ACTION_GENERATORS) as CommandName[])](
-        engine,
-        dice,
-      );
+      const order = ACTION_GENERATORS[dice.pick(DRAWN)](engine, dice);
       const args = order && markedArgs(order.name, order.args);
       if (order && engine.order(order.name, structuredClone(args) as never).ok)
         actions.push({ at: engine.world.now, name: order.name, args } as SavedAction);

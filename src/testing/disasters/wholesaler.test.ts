@@ -7,7 +7,10 @@ import { playDisaster } from '../../simulation/engine/answers/recovery/play-disa
 import { describeDiagnosis } from '../../simulation/engine/answers/recovery/describe.ts';
 import { createEngine } from '../../simulation/engine/engine.ts';
 import { stateHash } from '../../simulation/engine/kernel/hash.ts';
-import { eventsOf, inject } from '../../simulation/engine/testing/run.ts';
+import { answer } from '../../simulation/engine/answers/queries.ts';
+import { planRecovery } from '../../simulation/engine/answers/recovery/plan.ts';
+import { runToCompletion } from '../../lib/slices.ts';
+import { accepted, eventsOf, inject } from '../../simulation/engine/testing/run.ts';
 import { runRecoveryPlans } from '../../simulation/engine/testing/run-recovery-plans.ts';
 import { productDatacenter } from '../datacenters/product-datacenters.ts';
 
@@ -110,6 +113,32 @@ describe('the food wholesaler', () => {
       'TIME',
       'TEMP',
       'MON',
+    ]);
+  });
+
+  it('given restores from a store in the warehouse, then a fire there warns of the machines that still wait', () => {
+    const engine = createEngine({
+      ...today,
+      backupStores: [{ name: 'Vault', site: 'Warehouse', protection: 'immutable' }],
+    });
+    inject(engine, FAILURES.attack.fault);
+    for (const { at, name, args } of runToCompletion(planRecovery(engine.world)).steps) {
+      engine.runUntil(at);
+      accepted(engine, name, args);
+    }
+    engine.runUntil(89 * HOUR);
+    const fault = { kind: 'siteDestroyed', site: 'site:2' } as const;
+    const threats = answer(engine, 'copyThreats', { name: 'injectFault', args: { fault } });
+    expect(threats.map(({ vm }) => engine.world.vms[vm].name)).toEqual([
+      'DC2',
+      'RDS2',
+      'FILE',
+      'PBX',
+      'SHOP',
+      'TIME',
+      'TEMP',
+      'MON',
+      'PRINT',
     ]);
   });
 

@@ -28,7 +28,13 @@ import { untrueTolerance } from '../sweep/checks/health.ts';
 /** Returns false if the datacenter has no target for the fault, or refuses it. */
 const injected = (lab: Opened, kind: FaultKind): boolean => {
   const { sites, siteLinks, servers } = lab.engine.world;
-  const needs = { siteLoss: sites, siteLinkLoss: siteLinks, dcDown: servers, dnsDown: servers };
+  const needs = {
+    siteLoss: sites,
+    siteDestroyed: sites,
+    siteLinkLoss: siteLinks,
+    dcDown: servers,
+    dnsDown: servers,
+  };
   const table = needs[kind as keyof typeof needs] as object | undefined;
   return (!table || Object.keys(table).length > 0) && lab.inject(faultIn(lab, kind)) !== null;
 };
@@ -151,6 +157,7 @@ describe('the nodes that a large cluster can lose', () => {
 describe('the lanes of the report', () => {
   const SAMPLES: Partial<Record<FaultKind, DatacenterName>> = {
     siteLoss: 'two-sites',
+    siteDestroyed: 'two-sites',
     siteLinkLoss: 'two-sites',
     cloudKeyChanged: 'cloud-witness',
     driveFailure: 'hyperconverged',
@@ -159,7 +166,15 @@ describe('the lanes of the report', () => {
     poolFill: 'hyperconverged',
     liveMigrationRefused: 'three-nodes',
   };
-  const STOPS_ALL: FaultKind[] = ['nodePowerLoss', 'siteLoss', 'siteLinkLoss', 'lunLost', 'arrayDown'];
+  const STOPS_ALL: FaultKind[] = [
+    'nodePowerLoss',
+    'siteLoss',
+    'siteLinkLoss',
+    'lunLost',
+    'arrayDown',
+    'arrayDestroyed',
+    'siteDestroyed',
+  ];
 
   it.each(FAULT_KINDS.filter((kind) => FAULT_CATALOGUE[kind].heal !== null))(
     'given %s, then its lane has the bare name of an object only if all of that has stopped',

@@ -47,6 +47,8 @@ export const nextRecoveryEntries = (tables: Tables): RecoveryEntry[] => {
 export const recoveryEntriesOf = (id: string, tables: Tables): RecoveryEntry[] | null => {
   const vm = lookUpId(tables.vms, id);
   if (vm?.loss) {
+    if (activeDisastersIn({ tables }).some(({ attack }) => attack?.containedAt === null))
+      return nextRecoveryEntries(tables);
     const args = { vms: [vm.id] };
     return vm.loss.rebuild
       ? []

@@ -80,7 +80,12 @@ const entryAction = (entry: CardEntry, { choices }: Card, tools: CardTools): Omi
         run: () => tools.inject(entry.fault),
       };
     case 'recover':
-      return { icon: 'heal', disabled, run: () => void order(entry.name, entry.args) };
+      return {
+        icon: 'heal',
+        disabled,
+        ...(entry.name === 'restoreMachines' && { asks: offerText('restoreVm', entry.args.vms![0]) }),
+        run: () => void order(entry.name, entry.args),
+      };
     case 'connect':
       return connectAction(entry.vm, tools);
     case 'heal':

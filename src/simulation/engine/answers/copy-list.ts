@@ -7,6 +7,9 @@ import type { PlanAction } from '../../domain/outages/recovery-plan.ts';
 import { refusalText, type Refusal } from '../../domain/refusals.ts';
 import type { Sliced } from '../../../lib/slices.ts';
 import { refuse } from '../checks/command-rule.ts';
+import type { ReadWorld } from '../kernel/context.ts';
+import { readAll } from '../kernel/small-tables.ts';
+import { wayBackOf } from '../manage/recovery/way-back.ts';
 import { lazyCopy } from '../kernel/lazy-copy.ts';
 import type { World } from '../kernel/world.ts';
 import { copiesOf, copiesToKeep } from '../manage/copies.ts';
@@ -65,17 +68,27 @@ export function* listCopies(world: World, { vm: id }: { vm: VmId }): Sliced<Copy
   };
 }
 
+const hasCopyToWaitFor = (world: ReadWorld, vm: ReadWorld['vms'][string]): boolean =>
+  vm.loss !== undefined && !['none', 'install'].includes(wayBackOf(world, vm).way);
+
 /**
- * Returns a warning for each encrypted virtual machine whose best clean copy the action would destroy, and for each
- * recovered one of which it would remove a copy from before the encryption.
+ * Returns a warning for each virtual machine without files whose last copy the action would destroy, for each encrypted
+ * one whose best clean copy it would destroy, and for each that was recovered outside a disaster and would lose a copy
+ * from before the encryption.
  */
 export const copyThreats = (world: World, action: AnyAction): { vm: VmId; text: string }[] => {
   const threats = threatsOf(world, encryptedIn(world), action)
     .filter(({ vm }, i, all) => vm !== all[i - 1]?.vm)
     .map((threat) => ({ vm: threat.vm, text: threatText(world, threat) }));
-  const recovered = everEncryptedIn(world).filter((vm) => !isEncrypted(world.vms[vm]));
-  if (recovered.length === 0) return threats;
+  const recovered = everEncryptedIn(world).filter(
+    (vm) => !isEncrypted(world.vms[vm]) && !world.vms[vm].backupPauses,
+  );
+  const waiting = world.nextId.recovery ? readAll(world.vms).filter((vm) => hasCopyToWaitFor(world, vm)) : [];
+  if (recovered.length + waiting.length === 0) return threats;
   const engine = engineOn(lazyCopy(world), wiring, () => lazyEngineParts);
   const removed = removedBy(engine.world, recovered, () => engine.order(action.name, action.args));
-  return [...threats, ...removalTexts(world, removed)];
+  const stranded = waiting
+    .filter(({ id }) => engine.world.vms[id]?.loss && !hasCopyToWaitFor(engine.world, engine.world.vms[id]))
+    .map(({ id, name }) => ({ vm: id, text: `This destroys the last clean copy of ${name}.` }));
+  return [...stranded, ...threats, ...removalTexts(world, removed)];
 };

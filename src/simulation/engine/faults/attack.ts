@@ -68,7 +68,8 @@ export const ransomwareAttack: FaultRule<'ransomwareAttack'> = {
     ctx.edit('faults', id).attack = {
       breakInAt: now - recoveryTime(money, 'breakIn'),
       noticedAt,
-      isNoticed: false, containedAt: null,
+      isNoticed: false,
+      containedAt: null,
     };
     ctx.after(noticedAt - now, 'recovery.attackNoticed', {}, { class: PRIORITY.action, cause });
     const hosts = new Set(allOf(world.hosts).flatMap((it) => (isExposed(it) ? it.id : [])));

@@ -118,7 +118,8 @@ const groupOf = ({ vm, world }: Case) => (vm.group === null ? undefined : world.
 
 const VM_DIFFERENCES: readonly Difference[] = [
   {
-    reason: 'A machine without files shows the progress of its restore or reinstallation, or its place in the queue.',
+    reason:
+      'A machine without files shows the progress of its restore or reinstallation, or its place in the queue.',
     views: ['tile', 'list'],
     shows: 'moving',
     of: ['failed', 'stopped'],

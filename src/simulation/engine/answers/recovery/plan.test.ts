@@ -102,7 +102,7 @@ describe('the recovery plan', () => {
   });
 
   it('given a machine that was shut down although services need it, then the plan starts it, even beside a lost one', () => {
-    const lab = openDatacenter('cloud-witness');
+    const lab = openDatacenter('cloud-witness', { backupStores: [] });
     lab.inject({ kind: 'dataEncrypted', vm: vmNamed(lab.engine, 'VM-LNX01') });
     accepted(lab.engine, 'shutDownVm', { vm: vmNamed(lab.engine, 'VM-SQL01') });
     lab.after(5 * MINUTE);

@@ -52,7 +52,7 @@ import {
   mayReturn,
 } from './ends.ts';
 import { editReplica, changeLog, replicatedIn, emitReplicaEvent, replicatedLoadOf } from './record.ts';
-import { compareMs } from './comparison.ts';
+import { compareMs, replicatedDataMB } from './comparison.ts';
 import { swap } from './swap.ts';
 
 export const checkPoint = (world: ReadWorld, vm: Replicated, point: number): CheckResult => {
@@ -236,7 +236,13 @@ export const reverseReplica = (ctx: Ctx, id: VmId, cause: CauseId): CauseId => {
     pointsFrom: world.now + 1,
   });
   const ownMB = (writesMBs(replicatedLoadOf(world, vm).iops) * (world.now - at)) / SECOND;
-  const unequal = { lastCopyAt: null, resyncMB: log.resyncMB + ownMB, compareMs: compareMs(world, vm) };
+  // A disaster has left nothing to compare.
+  const isEmpty = world.nextId.recovery !== undefined && log.resyncMB >= replicatedDataMB(world, vm);
+  const unequal = {
+    lastCopyAt: null,
+    resyncMB: log.resyncMB + ownMB,
+    compareMs: isEmpty ? 0 : compareMs(world, vm),
+  };
   changeLog(ctx, id, { missed: 0, countedFrom: world.now, ...(isPlanned ? { lastCopyAt: at } : unequal) });
   const what = `was reversed: ${refusalDetailsOf(world, vm).server} now has the replica`;
   return emitReplicaEvent(ctx, id, 'replicaChanged', { data: { what }, cause });

@@ -28,8 +28,11 @@ export const arrayEmptied: Rule = (ctx, { array, vm: only }) => {
   const { world, cause } = ctx;
   for (const vm of (only ? [world.vms[only]] : Object.values(world.vms)).filter(isReplicated)) {
     if (array && vm.replica.machine.luns.every((lun) => world.luns[lun].array !== array)) continue;
-    if (array && world.nextId.recovery && vm.replica.stage === 'copying' && !vm.replica.firstCopy)
+    if (array && world.nextId.recovery && vm.replica.stage === 'copying' && !vm.replica.firstCopy) {
+      // The copy drops the logs, so those of ten days need not be calculated first. That took most of the play.
+      ctx.edit('vms', vm.id).replica!.log = { ...vm.replica.log, at: world.now, unsent: [] };
       startSendingDisks(ctx, vm.id, replicatedDataMB(world, vm));
+    }
     if (!isUnawareOfFailover(vm.replica)) continue;
     editReplica(ctx, vm.id, { stage: 'marked', pointsFrom: world.now + 1 }).former!.restarts = false;
     changeLog(ctx, vm.id, { resyncMB: replicatedDataMB(world, vm) });

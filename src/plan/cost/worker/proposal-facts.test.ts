@@ -32,7 +32,9 @@ it('given single hosts with their own drives, then they own no array, and a loss
   const result = await proposalFor(scenario);
   const { yours, recommended } = result;
   expect(yours.design.outcomes.storage).toMatchObject({
-    downtimeMs: 16 * HOUR,
+    // The other host has room, so the restore begins after the 2 h of assessment and waits for no disks.
+    downtimeMs: expect.toSatisfy((ms: number) => ms > 2 * HOUR && ms < 2.5 * HOUR) as number,
+    assumed: ['firstRestoreHours'],
     lostWorkMs: 24 * HOUR,
     machines: 1,
   });

@@ -25,6 +25,7 @@ const only = (...names: RateName[]): OwnMoney => ({
 /** Two nodes with two file servers, of which the first costs $1,000 an hour. */
 const small = (money: OwnMoney, shape: Partial<Shape> = {}): Scenario => ({
   ...datacenter({ nodes: 2, vmsPerNode: 1, ...shape }),
+  backupStores: [{ name: 'Backup' }],
   money: { employees: 0, salesPerDay: 0, perHour: { VM01: 1_000 }, ...money },
 });
 
@@ -156,9 +157,16 @@ describe('what a long outage takes', () => {
     const designs = planOf(small(only('siteDestroyed'), { os: '2022' })).designs.filter(
       ({ shape }) => shape.sites === 1,
     );
+    // The first machine is restored within minutes.
     expect(designs.map(({ downtime, lostData }) => [downtime, lostData])).toEqual(
-      Array.from({ length: 7 }, () => [6 * (240 + 12), 6 * 12]),
+      Array.from({ length: 7 }, () => [near(6 * (240 + 12), 0.002), 6 * 12]),
     );
+  });
+
+  it('given the only backup in the room, when the site is destroyed, then every design in one site says that its loss is too low', () => {
+    const scenario = { ...small(only('siteDestroyed')), backupStores: [{ name: 'NAS', outside: false }] };
+    const played = planOf(scenario).designs.filter(({ key, shape }) => key !== 'servers' && shape.sites === 1);
+    expect(new Set(played.map(({ failures }) => failures[0].lacksCopy))).toEqual(new Set([true]));
   });
 
   it.each([
@@ -179,7 +187,8 @@ describe('what a long outage takes', () => {
       };
       const { designs } = planOf({ ...two, arrays, money });
       const [open, inOneSite] = [designs[0], designs[4]];
-      expect(inOneSite.meanYear).toBe(0.002 * 252 * 100_000);
+      // The machine is restored within 2 h of the new hardware, and loses half a day.
+      expect(inOneSite.meanYear).toEqual(near(0.002 * (241 + 12) * 100_000, 0.004));
       expect(open.downtimeMs / MINUTE / 0.002).toBeLessThan(30);
       expect(Math.abs(open.lostData / (3 * 0.002 * 100_000) - hours)).toBeLessThan(0.3);
     },

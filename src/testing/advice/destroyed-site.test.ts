@@ -1,13 +1,20 @@
 /** Cost's figure for a destroyed site is what happens when the console breaks that site and follows its plan. */
 import { expect, it } from 'vitest';
+import { noteText, outcomeTimeText } from '../../plan/cost/model/cell-text.ts';
+import { judgeOutcome } from '../../plan/cost/model/judge.ts';
 import { NO_WAY_BACK } from '../../plan/cost/model/table.ts';
 import { outcomeOf } from '../../plan/cost/worker/search.ts';
 import { DesignComparison } from '../../plan/cost/worker/table.ts';
+import { caseCellText, downReasonsText } from '../../plan/risks/model/text.ts';
 import { savedAtStart } from '../../plan/risks/worker/job.ts';
+import { openForCases } from '../../plan/risks/worker/open.ts';
+import { findRemedy } from '../../plan/risks/worker/remedy.ts';
+import { singleCases } from '../../plan/risks/worker/single-cases.ts';
 import type { Fault } from '../../simulation/domain/faults.ts';
 import { isServing } from '../../simulation/domain/machines/vm-status.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
-import { DAY, type SimMs } from '../../simulation/domain/units.ts';
+import { MAX_TARGET_MINUTES, PRESETS } from '../../simulation/domain/targets/targets.ts';
+import { DAY, HOUR, type SimMs } from '../../simulation/domain/units.ts';
 import { answer } from '../../simulation/engine/answers/queries.ts';
 import { machineOutages } from '../../simulation/engine/business/figures/losses.ts';
 import { createEngine } from '../../simulation/engine/engine.ts';
@@ -47,4 +54,48 @@ it.each(SAMPLES)('given %s, when a site is destroyed, then the plan takes as lon
   const scenario = { ...productDatacenter(name), orders: [] };
   const played = Math.max(...firesIn(scenario).map((fault) => playedMs(scenario, fault)));
   expect(siteCellOf(scenario).downtimeMs).toBe(played);
+});
+
+it('given a fire that takes the only backup, then Cost has no time and no amount, and Risks begins with the lost work', () => {
+  const cell = siteCellOf(productDatacenter('wholesaler'));
+  expect([outcomeTimeText(cell), noteText(cell), cell.workingHours]).toEqual([
+    'No way back',
+    'loses all data',
+    0,
+  ]);
+  expect(judgeOutcome(cell, { ...PRESETS.basic.targets, siteMinutes: MAX_TARGET_MINUTES }).status).toBe(
+    'missed',
+  );
+  const { cell: played } = cell.shown!;
+  expect(caseCellText(played)).toContain('6 virtual machines have no way back');
+  expect(played.reasons[0].vms).toContain('FILE');
+  expect(downReasonsText(played.reasons)).not.toContain('similar reason');
+});
+
+it('given replicas of some machines, when the room burns or the array fails, then Risks advises no nodes and no first replica', () => {
+  const { testbed, variants } = openForCases(savedAtStart(productDatacenter('wholesaler')));
+  const losses = singleCases(testbed.world).cases.filter(({ kind }) => kind === 'site' || kind === 'array');
+  const remedies = losses.flatMap((one) => {
+    const { reasons } = testbed.play(one);
+    return reasons.length > 0 ? findRemedy([{ one, excused: [] }], reasons, testbed, variants) : [];
+  });
+  expect(remedies).toHaveLength(2);
+  expect(JSON.stringify(remedies)).not.toMatch(/oneMoreNode|More nodes|Replica can keep/);
+});
+
+it('given a file without a store, then a fire is unknown, and misses only a target that no backup could meet', () => {
+  const cell = siteCellOf({ ...productDatacenter('cloud-witness'), backupStores: undefined });
+  const statusWith = (siteMinutes: number) =>
+    judgeOutcome(cell, { ...PRESETS.basic.targets, siteMinutes }).status;
+  expect([outcomeTimeText(cell), noteText(cell)]).toEqual(['Unknown', 'no backup store']);
+  expect([statusWith(60), statusWith(MAX_TARGET_MINUTES)]).toEqual(['missed', 'unknown']);
+});
+
+it('given ransomware, then only a store that is not online gives a time, which includes the containment', () => {
+  const attackWith = (protection: 'online' | 'immutable') =>
+    siteCellOf({ ...productDatacenter('cloud-witness'), backupStores: [{ name: 'Vault', protection }] })
+      .attack!;
+  expect(attackWith('online').downtimeMs).toBe(NO_WAY_BACK);
+  // It is noticed after 4 h, and contained after 72 h more.
+  expect(attackWith('immutable').downtimeMs! / HOUR).toSatisfy((hours: number) => hours > 76 && hours < 120);
 });

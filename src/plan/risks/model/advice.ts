@@ -22,6 +22,8 @@ const byReason = (isOne: boolean): Partial<Record<string, string>> => ({
   idle: `${isOne ? 'This virtual machine could run, but an administrator must start it. Check its' : 'These virtual machines could run, but an administrator must start them. Check their'} settings for automatic start and restart.`,
 });
 
+const OF_LOST_FILES = new Set(['filesLost', 'noCopy', 'reinstall']);
+
 const NO_COPY = 'Without a copy of the disks, the way back is a repair or a restore from backup.';
 const UNUSED_COPY =
   'The disks have a copy in another site, but the cluster does not switch to it automatically. An administrator must fail the site over.';
@@ -74,7 +76,7 @@ export const riskAdviceFor = (
     );
   if (fault === 'arrayDown') return ofDisks(reasons, `${OF_ARRAY} ${REPLICA}`);
   if (fault === 'datacenterDestroyed') return sentences(OF_ONLY_SITE, REPLICA);
-  if (copies === 'burnt' || (lost === 'site' && reasons.every(({ kind }) => kind === 'filesLost')))
+  if (copies === 'burnt' || (lost === 'site' && reasons.every(({ kind }) => OF_LOST_FILES.has(kind))))
     return ofDisks(reasons, OF_SITE);
   const all = [...Map.groupBy(reasons, ({ kind }) => kind)].map(([kind, some]) =>
     kind === 'site' ? ofDisks(some, OF_SITE) : byReason(some.flatMap(({ vms }) => vms).length === 1)[kind],

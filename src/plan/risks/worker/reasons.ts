@@ -18,8 +18,12 @@ import { nameIn } from '../../../simulation/engine/checks/names.ts';
 export const isHighlyAvailable = ({ hosts }: World, vm: Vm): boolean =>
   vm.group !== null || hasHa(vm, hosts[vm.lastHost]);
 
+const LOSS_KINDS: Partial<Record<string, string>> = { none: 'noCopy', install: 'reinstall' };
+
 const kindOf = (blocker: Blocker, { clusters }: Diagnosis): string => {
   if (blocker.kind === 'obstacle') return blocker.obstacle.kind;
+  // Those that lose their work must not be summed up with those that only wait.
+  if (blocker.kind === 'filesLost') return LOSS_KINDS[blocker.way] ?? blocker.kind;
   if (blocker.kind === 'parked' && blocker.why !== 'preempted') return 'apart';
   if (blocker.kind !== 'clusterStopped') return blocker.kind;
   return clusters.find(({ cluster }) => cluster === blocker.cluster)!.stop!.lacks;
@@ -43,12 +47,16 @@ export const downReasonsOf = (world: World, down: readonly VmId[]): DownReason[]
     const vms = down.filter((id) => isHighlyAvailable(world, world.vms[id]) === isProtected);
     if (vms.length === 0) return [];
     const diagnosis = diagnoseAmong(world, { clusters: clustersWithProblems(world), vms, luns: [] });
-    return diagnosis.machines.map((blocked) => ({
-      kind: kindOf(blocked.blocker, diagnosis),
-      label: blockerLabel(blocked.blocker, diagnosis) ?? 'Down',
-      text: sentences(explainMachines(blocked, diagnosis, words).reason, ofOtherSite(world, blocked)),
-      vms: blocked.vms.map((id) => world.vms[id].name),
-      isHighlyAvailable: isProtected,
-    }));
+    const noCopyFirst = ({ blocker }: Diagnosis['machines'][number]) =>
+      +(kindOf(blocker, diagnosis) !== 'noCopy');
+    return diagnosis.machines
+      .toSorted((a, b) => noCopyFirst(a) - noCopyFirst(b))
+      .map((blocked) => ({
+        kind: kindOf(blocked.blocker, diagnosis),
+        label: blockerLabel(blocked.blocker, diagnosis) ?? 'Down',
+        text: sentences(explainMachines(blocked, diagnosis, words).reason, ofOtherSite(world, blocked)),
+        vms: blocked.vms.map((id) => world.vms[id].name),
+        isHighlyAvailable: isProtected,
+      }));
   });
 };

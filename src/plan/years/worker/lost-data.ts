@@ -1,10 +1,12 @@
 /** The data that a failover leaves behind, and the price of lost data. `disasters.ts` has what a disaster destroys. */
 import { covers } from '../../../simulation/domain/backup/stores.ts';
+import type { Fault } from '../../../simulation/domain/faults.ts';
 import type { ArrayId, VmId } from '../../../simulation/domain/ids.ts';
 import type { LossInterval } from '../../../simulation/domain/business-figures/cost.ts';
 import type { Money } from '../../../simulation/domain/business-figures/money.ts';
 import { DAY, HOUR, type SimMs } from '../../../simulation/domain/units.ts';
 import { exposuresIn } from '../../../simulation/engine/business/figures/if-down.ts';
+import { survivingStoreOf } from '../../../simulation/engine/faults/store-losses.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { backlogAt } from '../../../simulation/engine/manage/array-replication/copy.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
@@ -35,6 +37,18 @@ export const backupIntervalMs = (world: World, vm: VmId): SimMs =>
 /** A failure comes on average halfway between two backups. */
 export const sinceBackup = (world: World, vms: readonly VmId[]): LostData =>
   new Map(vms.map((vm) => [vm, backupIntervalMs(world, vm) / 2]));
+
+/** Like `sinceBackup` after a fire in the room of the first host, which takes the stores there. */
+export const lostToFire = (world: World, vms: readonly VmId[]): LostData => {
+  const { site } = Object.values(world.hosts)[0];
+  const fire: Fault = site ? { kind: 'siteDestroyed', site } : { kind: 'datacenterDestroyed' };
+  return new Map(
+    vms.map((vm) => {
+      const left = survivingStoreOf(world, vm, fire);
+      return [vm, left ? (left.skipped + 0.5) * left.store.everyHours * HOUR : Infinity];
+    }),
+  );
+};
 
 /** Returns the mean lag of an array's copy over the next week. While the copy is unusable, the backup counts. */
 const meanLagMs = (world: World, source: ArrayId): SimMs => {

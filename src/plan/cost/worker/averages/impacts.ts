@@ -48,6 +48,7 @@ import {
   dataCost,
   dataLostBy,
   lacksCopy,
+  lostToFire,
   sinceBackup,
   type LostData,
 } from '../../../years/worker/lost-data.ts';
@@ -262,7 +263,10 @@ const impactCalculator = (open: World, measure: ImpactBasis) => {
       losses: [...ofServices(open, intervals, services), fixed],
       outages: down.map(() => fixed),
     };
-    const lost = sinceBackup(open, name === 'localDisks' || name === 'siteDestroyed' ? down : []);
+    const lost =
+      name === 'siteDestroyed'
+        ? lostToFire(open, down)
+        : sinceBackup(open, name === 'localDisks' ? down : []);
     return impactOf({ name, perYear: times * perYear, at: 0, until, lost }, disruption, measure, open);
   };
 };

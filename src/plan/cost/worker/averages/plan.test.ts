@@ -165,8 +165,10 @@ describe('what a long outage takes', () => {
 
   it('given the only backup in the room, when the site is destroyed, then every design in one site says that its loss is too low', () => {
     const scenario = { ...small(only('siteDestroyed')), backupStores: [{ name: 'NAS', outside: false }] };
-    const played = planOf(scenario).designs.filter(({ key, shape }) => key !== 'servers' && shape.sites === 1);
-    expect(new Set(played.map(({ failures }) => failures[0].lacksCopy))).toEqual(new Set([true]));
+    const played = planOf(scenario).designs.filter(({ shape }) => shape.sites === 1);
+    expect(new Set(played.map(({ failures }) => failures.some((it) => it.lacksCopy)))).toEqual(
+      new Set([true]),
+    );
   });
 
   it.each([

@@ -10,7 +10,10 @@ const recommend = async (options: string[], more = {}) => {
   const read = readArguments(['recommend', 'small.json', ...options]);
   if (!read.ok) return { code: 2, out, err: [read.reason], statuses };
   const code = await runRecommend(read.value, {
-    read: () => new TextEncoder().encode(JSON.stringify({ ...smallCase(), ...more })),
+    read: () =>
+      new TextEncoder().encode(
+        JSON.stringify({ ...smallCase(), backupStores: [{ name: 'Backup' }], ...more }),
+      ),
     write: () => {},
     out: (line) => void out.push(line),
     err: (line) => void err.push(line),
@@ -39,6 +42,12 @@ describe('the command recommend', () => {
   it('given targets in the file that no design meets, then it says so, and exits with 1', async () => {
     const { code, out } = await recommend([], { targets: { ...PRESETS.standard.targets, hostMinutes: 0 } });
     expect([code, out[0]]).toEqual([1, 'No design survives a host failure without downtime.']);
+  });
+
+  it('given a file without a backup store, then it recommends nothing that needs one, and says what to add', async () => {
+    const { code, out } = await recommend(['--targets', 'basic'], { backupStores: undefined });
+    expect([code, out[0]]).toEqual([1, 'The result of a storage failure is unknown: no backup store.']);
+    expect(out).toContainEqual(expect.stringContaining('add "backupStores"'));
   });
 
   it('given an owner, then the text names the decision of the paper', async () => {

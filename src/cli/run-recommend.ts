@@ -77,6 +77,9 @@ const orderLines = (decision: Decision | null): string[] =>
       ]
     : [];
 
+const ADD_STORE =
+  'The file has no backup store, so destroyed disks and sites are not judged. For a nightly backup outside, add "backupStores": [{ "name": "Backup" }].';
+
 const textLines = (result: Recommendation): string[] => {
   const { columns, targets, currency, years, recommended, leftOut = [] } = result;
   const line = (label: string, textOf: (column: DesignColumn) => string, allowed = '') => [
@@ -111,7 +114,9 @@ const textLines = (result: Recommendation): string[] => {
     line('', (column) => columnStatusText(column, result)),
   ]);
   // Leaves out the reasons of the decision paper, because they would require simulating every design.
+  const lacksStore = columns.some(({ cells }) => TARGET_ROWS.some((row) => cells[row]?.lacksStore));
   const notes = [
+    ...(lacksStore ? [ADD_STORE] : []),
     ...orderLines(decisionOf(result)),
     ...(recommended?.design.caveats ?? []),
     ...leftOut.map((reason) => `A design is left out: ${reason}`),

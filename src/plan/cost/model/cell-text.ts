@@ -51,18 +51,13 @@ export const lostWorkSentence = ({ lostWorkMs }: FailureOutcome): string => {
 export const noWayBackText = ({ machines, service }: FailureOutcome & { service?: string }): string =>
   `no way back for ${service ?? formatQuantity(machines, 'machine')}`;
 
-const detailText = ({
-  lostWorkMs,
-  note,
-  overload,
-  excess,
-  isUpperBound,
-  lacksStore,
-  keepsData,
-}: FailureOutcome): string | null =>
-  lostWorkMs > 0 && !overload && !isUpperBound && !lacksStore
-    ? `loses ${lostWorkText(lostWorkMs)}`
-    : (note ?? excess?.note ?? (keepsData ? 'keeps data' : null));
+/** An array that waits for its repair says so, or it could pass for a destroyed one. */
+const detailText = (outcome: FailureOutcome): string | null => {
+  const { lostWorkMs, note, overload, excess, isUpperBound, lacksStore, keepsData } = outcome;
+  if (overload ?? isUpperBound ?? lacksStore) return note;
+  if (lostWorkMs > 0) return `${keepsData ? 'repaired, ' : ''}loses ${lostWorkText(lostWorkMs)}`;
+  return keepsData ? 'keeps data' : (note ?? excess?.note ?? null);
+};
 
 /** The second line of a cell. It begins with the service that decides, if services are judged. */
 export const noteText = (outcome: FailureOutcome & { service?: string }): string | null =>

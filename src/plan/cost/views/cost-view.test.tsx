@@ -12,7 +12,10 @@ import { CostView } from './cost-view.tsx';
 afterEach(cleanup);
 
 const opened = async () => {
-  const scenario = datacenter({ nodes: 2, vmsPerNode: 2, vm: () => ({ app: 'file-server' }) });
+  const scenario = {
+    ...datacenter({ nodes: 2, vmsPerNode: 2, vm: () => ({ app: 'file-server' }) }),
+    backupStores: [{ name: 'Backup' }],
+  };
   const console = openConsole(scenario);
   const { world } = console.engine;
   const actionSpy = vi.spyOn(console.engine, 'order');

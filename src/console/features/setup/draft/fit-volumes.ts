@@ -79,12 +79,15 @@ export const fitVolumes = (scenario: Scenario, before: Scenario): void => {
   const [needs, earlier] = [volumeNeeds(scenario), volumeNeeds(before)];
   const replicas = Map.groupBy(scenario.vms, ({ replica }) => replica?.lun);
   for (const array of changedArrays(scenario, before)) {
+    const was = before.arrays.find(({ name }) => name === array.name);
+    const isLarger = was !== undefined && capacityOf(array, scenario) > capacityOf(was, before);
     for (const lun of array.luns) {
       const neededMB = needs.get(lun.name) ?? 0;
       // After a failover, each replica may need a file for its memory.
       const wantedMB = neededMB + sumOf(replicas.get(lun.name) ?? [], ({ ramMB }) => ramMB);
-      const hasGrown = neededMB > (earlier.get(lun.name) ?? 0) && wantedMB * 1.1 > lun.sizeMB;
-      if (hasGrown || neededMB > lun.sizeMB) lun.sizeMB = Math.ceil((wantedMB * HEADROOM) / GB) * GB;
+      const mayGrow = (isLarger && lun.kind !== 'plain') || neededMB > (earlier.get(lun.name) ?? 0);
+      const isTight = mayGrow && wantedMB * 1.1 > lun.sizeMB;
+      if (isTight || neededMB > lun.sizeMB) lun.sizeMB = Math.ceil((wantedMB * HEADROOM) / GB) * GB;
     }
     const capacityMB = capacityOf(array, scenario);
     if (!growsFreely(array) && allocatedMB(array.luns) > capacityMB) shrink(array.luns, capacityMB, needs);

@@ -33,6 +33,8 @@ export function Sheet({ editor, view }: { editor: Editor; view: SheetView }) {
   const written = useStore(editor, (state) => (state.table === table ? state.written : null));
   const isCurrent = useStore(editor, (state) => state.table === table);
   const takesFocus = useStore(editor, ({ focusIn }) => focusIn === table);
+  // The note below the table must stay readable.
+  const hasNote = useStore(editor, ({ note }) => note !== '');
   const { body, from, to, rowPx } = useRowWindow(lines.length);
   // The selected row stays, because its field has the focus and may hold typed text.
   const drawn = [...lines.keys()].filter((i) => (i >= from && i < to) || lines[i] === cursor.row);
@@ -42,6 +44,7 @@ export function Sheet({ editor, view }: { editor: Editor; view: SheetView }) {
     view,
     cursor,
     takesFocus,
+    hasNote,
     id,
     range: new Set(selectedRows(view, cursor)),
     problem: problemCellIn(view, cursor, written),
@@ -103,6 +106,7 @@ type RowProps = {
   view: SheetView;
   cursor: Cursor;
   takesFocus: boolean;
+  hasNote: boolean;
   range: ReadonlySet<number>;
   problem: Cursor | undefined;
   /** The id of the shown refusal. */
@@ -148,6 +152,7 @@ function Cell({
   view,
   cursor,
   takesFocus,
+  hasNote,
   range,
   problem,
   id,
@@ -196,7 +201,7 @@ function Cell({
       {isAt(problem) && (
         <RefusalNote
           {...{ id, refusal: cell.refusal!, inSheet: true }}
-          className={classes('setup-refusal', cursor.row > row && 'setup-above')}
+          className={classes('setup-refusal', (cursor.row > row || hasNote) && 'setup-above')}
           onRepair={() => repair(editor, view, here)}
         />
       )}

@@ -19,7 +19,7 @@ import { DEFAULT_OS } from '../../../../simulation/domain/versions/cluster-os.ts
 import { listed } from '../../../../simulation/domain/text/listed.ts';
 import { isAssumed } from '../../../../simulation/domain/setup/assumed.ts';
 import { count, GB, gbText, gigabytes, type Measure } from '../draft/amounts.ts';
-import { choiceField, labelField, marked, numberField } from '../draft/fields.ts';
+import { choiceField, labelField, marked, numberColumn, numberField } from '../draft/fields.ts';
 import { capacityOf, volumeNeeds } from '../draft/fit-volumes.ts';
 import { nameColumn, removeNamed, takeName } from '../draft/names.ts';
 import { addStorage, storageOf, volumeOwners } from '../draft/storage.ts';
@@ -156,6 +156,12 @@ const POOL_COLUMNS = [
 
 const site = siteColumn<ScenarioArray>();
 
+const iops = numberColumn<ScenarioArray>('iops', count(1, 10_000_000), {
+  title: 'IOPS',
+  width: 84,
+  isRare: true,
+});
+
 const COLUMNS: Column<ScenarioArray>[] = [
   nameColumn<ScenarioArray>('array', { title: 'Storage', width: 170, headings: 'name|array' }),
   {
@@ -177,6 +183,7 @@ const COLUMNS: Column<ScenarioArray>[] = [
       return array.pool ? { text: field.text } : field;
     },
   },
+  { ...iops, field: (array, workspace) => (array.pool ? null : iops.field(array, workspace)) },
 ];
 
 export const STORAGE: Table<ScenarioArray> = {

@@ -1,5 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { allocatedMB } from '../../../../simulation/domain/storage/array-capacity.ts';
 import { MINUTE } from '../../../../simulation/domain/units.ts';
 import { diceOf } from '../../../../simulation/engine/testing/dice.ts';
 import { watched } from '../../../../simulation/engine/testing/watched.ts';
@@ -100,6 +101,16 @@ describe('a food wholesaler', () => {
     const kept = saved.vms.filter(({ replica }) => replica);
     expect(kept.length).toBeGreaterThan(0);
     expect(kept.reduce((sum, { diskMB, ramMB }) => sum + diskMB + ramMB, 0)).toBeLessThanOrEqual(960 * 1_024);
+  });
+
+  it('given storage that was just large enough, when it is entered larger, then its volumes get the space', () => {
+    const entering = wholesaler().type(STORAGE, 'FLASH01', { 'Size, GB': '3960' });
+    const { arrays } = entering
+      .type(STORAGE, 'FLASH01', { 'Size, GB': '8000' })
+      .type(HOSTS, 'OLD', { 'Own disks, GB': '4000' }).saved;
+    // The disks take 3,690 GB, and the memory 228.
+    expect(allocatedMB(arrays[0].luns)).toBeGreaterThan(1.1 * 3_918 * 1_024);
+    expect(arrays[1].luns).toMatchObject([{ sizeMB: 4_000 * 1_024 }]);
   });
 
   it('given one replica too many, then the size of the disks is wrong until it is repaired', () => {

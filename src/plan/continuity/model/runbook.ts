@@ -70,9 +70,10 @@ const summaryOf = (table: Continuity, { failure }: Strike, cells: Cell[], strand
   const [worst] = (stranded.length > 0 ? stranded : cells).toSorted(worstFirst);
   const cause = causeOf(table, worst);
   if (stranded.length > 0) return { headline: `${after}, ${strandedText(cells, stranded)}.`, cause };
-  const inTime = cells.filter(({ misses }) => !misses.downtime);
-  const counts = inTime.some(({ downtimeMs }) => downtimeMs) && inTime.length < cells.length ? inTime : cells;
-  const [slowest] = counts.toSorted((a, b) => b.downtimeMs! - a.downtimeMs!);
+  // The time is that of the slowest service that meets its target, and every service that is back by then counts.
+  const inTime = cells.filter(({ misses, downtimeMs }) => !misses.downtime && downtimeMs);
+  const [slowest] = (inTime.length > 0 ? inTime : cells).toSorted((a, b) => b.downtimeMs! - a.downtimeMs!);
+  const counts = cells.filter(({ downtimeMs }) => downtimeMs! <= slowest.downtimeMs!);
   if (slowest.downtimeMs === 0) return { headline: `${after}, every service keeps running.`, cause: '' };
   const who =
     counts.length === cells.length

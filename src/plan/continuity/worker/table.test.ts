@@ -128,6 +128,15 @@ describe('given the wholesaler', () => {
     expect(withoutCopy).toContain('FILE');
   });
 
+  it('when only the last service meets its target, then the runbook still counts those that are back before it', () => {
+    const [{ setup }] = wholesaler().purchases;
+    const services = setup.services!.map((it) =>
+      it.name === 'Files' ? { ...it, downtimeMinutes: 10_080 } : it,
+    );
+    const { headline } = runbookOf(tableOf({ ...setup, services }, true), ATTACK);
+    expect(headline).toBe('After ransomware, every service is back within about 5 days 4 h.');
+  });
+
   it('when own steps block, then only their failures wait for them, and the others take no time', () => {
     const own = (failures: OwnStep['failures'], minutes: number, timing: OwnStep['timing']): OwnStep => ({
       text: `${timing} ${minutes}`,

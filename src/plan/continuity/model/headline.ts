@@ -46,6 +46,12 @@ const costliestMiss = (table: Continuity): Cell | undefined => {
     .at(0);
 };
 
+/** The purchases only add to the hosts that exist, so none of them ends this wait. */
+const standbyText = ({ copies }: Continuity, { waitsFor, failure }: Cell): string =>
+  waitsFor === 'hardware' && failure !== 'host' && copies.every(({ kind }) => kind === 'store')
+    ? ' A standby host elsewhere would avoid that wait.'
+    : '';
+
 export type Headline = { headline: string; cause: string };
 
 /** Returns null until every failure is played, and without services. */
@@ -61,7 +67,7 @@ export const headlineOf = (table: Continuity): Headline | null => {
     return { headline: strandedHeadline(stranding), cause: noCopyCause(table, strikes) };
   }
   const miss = costliestMiss(table);
-  if (miss) return { headline: missText(miss), cause: causeOf(table, miss) };
+  if (miss) return { headline: missText(miss), cause: causeOf(table, miss) + standbyText(table, miss) };
   const [longest] = cells.toSorted((a, b) => b.downtimeMs! - a.downtimeMs!);
   const headline = cells.every(({ verdict }) => verdict === 'met')
     ? 'Every service meets its targets in all four failures.'
@@ -85,8 +91,7 @@ const missesText = (table: Continuity): string | null => {
   if (!first) return missed;
   const { effect, gain } = gainOf(first.changes[0]);
   const left = cellsIn(table.purchases.at(-1)!).filter(isMiss).length;
-  const all =
-    table.purchases.length > 1 ? `With all ${counted(table.purchases.length, 'purchase')}` : 'With it';
+  const all = ['With it', 'With both purchases', 'With all three purchases'][table.purchases.length - 1];
   const remaining = left === 0 ? 'no miss remains' : `${counted(left, 'miss', 'misses')} would remain`;
   const price = amountText(first.price, table.currency);
   return `${missed} The first purchase would be ${first.title} (${price}). ${effect} ${gain}. ${all}, ${remaining}.`;

@@ -1,5 +1,5 @@
 /** The copies of a datacenter as a plan lists them, and what a disaster has done to each. */
-import { formatCount, formatDuration } from '../../../lib/format/format.ts';
+import { formatDuration } from '../../../lib/format/format.ts';
 import type { DisasterOutcome } from '../../../simulation/domain/backup/outcome.ts';
 import { covers, PROTECTION_LABELS, type BackupStore } from '../../../simulation/domain/backup/stores.ts';
 import type { SiteId, VmId } from '../../../simulation/domain/ids.ts';
@@ -10,6 +10,7 @@ import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { holdsWork } from '../../../simulation/engine/manage/recovery/way-back.ts';
 import { hostsAtLocation, serverName } from '../../../simulation/engine/manage/replica/ends.ts';
 import type { CopyFate, CopyRow } from '../model/table.ts';
+import { limitText } from '../model/text.ts';
 
 type Machine = World['vms'][string];
 type Fates = DisasterOutcome['copies'];
@@ -21,8 +22,8 @@ const placeOf = ({ sites }: World, site: SiteId | null): string =>
 const machinesText = ({ vms }: World, count: number): string =>
   count === Object.keys(vms).length ? 'All machines' : counted(count, 'machine');
 
-const scheduleText = ({ everyHours, keep }: BackupStore): string =>
-  `${everyHours === 24 ? 'daily' : `every ${formatDuration(everyHours * HOUR)}`}, ${formatCount(keep)} kept`;
+const scheduleText = ({ everyHours, keep, protection }: BackupStore): string =>
+  `${everyHours === 24 ? 'daily' : `every ${formatDuration(everyHours * HOUR)}`}, kept ${limitText(keep * everyHours * HOUR)}${protection === 'offline' ? '; the newest is still plugged in' : ''}`;
 
 const storesIn = (world: World): Copy[] =>
   Object.values(world.stores).map((store) => {

@@ -21,7 +21,7 @@ const ASSUMPTIONS = {
   arrayReplaceHours: ['New storage arrives in', HOUR],
   siteDestroyedMinutes: ['New hardware after a fire arrives in', MINUTE],
   attackNoticedHours: ['Ransomware is noticed after', HOUR],
-  containHours: ['Containing it and reinstalling the hosts takes', HOUR],
+  containHours: ['Containing ransomware and reinstalling the hosts takes', HOUR],
   directoryRepairHours: ['Repairing the directory takes', HOUR],
   installHours: ['Reinstalling a machine takes', HOUR],
 } as const satisfies Partial<Record<FigureName, readonly [string, SimMs]>>;

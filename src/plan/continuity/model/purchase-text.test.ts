@@ -1,0 +1,33 @@
+import { expect, it } from 'vitest';
+import { DAY, HOUR } from '../../../simulation/domain/units.ts';
+import { cellOf } from './judge.ts';
+import { gainOf } from './purchase-text.ts';
+import type { ServiceRow } from './table.ts';
+
+const site = { downtimeMs: 4 * HOUR, lostWorkMs: DAY };
+const ROW: ServiceRow = {
+  name: 'Shop',
+  allowed: { host: site, array: site, site, ransomware: site },
+  targetsFrom: 'own',
+  costPerHour: 100,
+};
+
+const cell = ([downtimeMs, lostWorkMs]: readonly (number | null)[]) =>
+  cellOf(
+    ROW,
+    { failure: 'site', subject: null },
+    { downtimeMs, lostWorkMs, waitsFor: 'restore', lastMachine: null },
+  );
+
+it.each([
+  [[null, null], [3 * DAY, DAY], 'is back in 3 days instead of never'],
+  [[10 * DAY, 2 * DAY], [HOUR, DAY], 'is back in 1 h instead of 10 days'],
+  [[10 * DAY, 14 * DAY], [10 * DAY - 2 * HOUR, DAY], 'loses 24 h of work instead of 14 days'],
+  [[10 * DAY, 2 * DAY], [10.5 * DAY, DAY], 'loses 24 h of work instead of 2 days, but is back 12 h later'],
+])(
+  'given downtime and lost work of %j that become %j, then the purchase says "%s"',
+  (before, after, text) => {
+    const { effect, gain } = gainOf({ before: cell(before), after: cell(after) });
+    expect(`${effect} ${gain}`).toBe(`After a fire, Shop ${text}`);
+  },
+);

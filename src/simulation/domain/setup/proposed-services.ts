@@ -33,7 +33,8 @@ const namesAmong = (machines: readonly MemberId[], kind: string, rows: readonly 
 /** Returns the services that the engine would derive from the roles of the machines. */
 export const roleServicesOf = (scenario: Scenario): ScenarioService[] =>
   servicesByRole(candidatesOf(scenario)).map(({ machines, parts: _parts, ...service }) => ({
-    ...service,
+    // Setup edits its rows in place, and the dependencies of all datacenters are the same objects.
+    ...structuredClone(service),
     vms: namesAmong(machines, 'vm', scenario.vms),
     guestClusters: namesAmong(machines, 'guestCluster', scenario.guestClusters),
     servers: namesAmong(machines, 'server', scenario.servers),

@@ -42,7 +42,7 @@ const NEW_ROW = { shareOfPeople: 0.25, workLostPercent: 60 };
 export const newServiceRow = (scenario: Scenario, name: string): ScenarioService => {
   const directory = supportingServicesOf(scenario).find(({ role }) => role === 'directory');
   return {
-    ...DEFAULT_SERVICE,
+    ...structuredClone(DEFAULT_SERVICE),
     name,
     vms: [],
     guestClusters: [],

@@ -1,3 +1,4 @@
+import { serviceRowsOf } from '../../../../simulation/domain/setup/service-rows.ts';
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { allocatedMB } from '../../../../simulation/domain/storage/array-capacity.ts';
@@ -40,6 +41,14 @@ const wholesaler = () =>
       SERVICES,
       'Service\tNeeds\tDowntime\nPicking\tSCAN and ERP and SQL\t4\nOrder entry\tRDS1 or RDS2 and ERP and SQL\t8 h\nFiles\tFILE\t2 days',
     );
+
+it('when a proposed service is renamed, then other datacenters keep their dependencies', () => {
+  const needs = () => serviceRowsOf(productDatacenter('reference')).flatMap((it) => it.needs.map(({ service }) => service));
+  const before = needs();
+  expect(before).toContain('Order database');
+  new Entering(productDatacenter('reference')).type(SERVICES, 'Order database', { Service: 'Ledger' });
+  expect(needs()).toEqual(before);
+});
 
 describe('a food wholesaler', () => {
   it('given its entries, then the file has them and nothing else, and runs without breaking a rule', () => {

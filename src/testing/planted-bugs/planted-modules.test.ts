@@ -10,7 +10,7 @@ const TRIED = await Promise.all(
   PLANTED_MODULES.slice(0, sampleSize(6, PLANTED_MODULES.length)).map(
     async ([floor, what, module, slip, seen, ...likely]) => {
       const [name] = Object.keys(slip(await import(new URL(`../../${module}`, import.meta.url).pathname)));
-      return [floor, what, { file: `../${module}`, name }, slip, seen, likely] as const;
+      return [floor, what, { file: `../../${module}`, name }, slip, seen, likely] as const;
     },
   ),
 );

@@ -37,7 +37,7 @@ export const PLANTED_MODULES: readonly PlantedModule[] = [
   [
     'kernel',
     'draws depend on what was drawn before in this process',
-    'engine/kernel/random.ts',
+    'simulation/engine/kernel/random.ts',
     slip<typeof random>(({ keyedRandom }) => {
       let drawn = 0;
       return { keyedRandom: (seed, concern, id) => keyedRandom(seed, concern, id, drawn++) };
@@ -47,7 +47,7 @@ export const PLANTED_MODULES: readonly PlantedModule[] = [
   [
     'hardware',
     'a reservation is taken only from nobody',
-    'engine/hardware/lun.ts',
+    'simulation/engine/hardware/lun.ts',
     slip<typeof lun>(({ reserve }) => ({
       reserve: (ctx, id, host) => {
         if (ctx.world.luns[id].reservedBy === null) reserve(ctx, id, host);
@@ -58,7 +58,7 @@ export const PLANTED_MODULES: readonly PlantedModule[] = [
   [
     'hardware',
     'a volume that is taken away is not struck from the list of its host',
-    'engine/hardware/lun.ts',
+    'simulation/engine/hardware/lun.ts',
     slip<typeof lun>(({ unmount }) => ({
       unmount: (ctx, id) => {
         const on = ctx.world.luns[id].mountedOn;
@@ -71,7 +71,7 @@ export const PLANTED_MODULES: readonly PlantedModule[] = [
   [
     'cluster',
     'the list of owners begins at its top after a failure',
-    'engine/cluster/groups/failover-policy.ts',
+    'simulation/engine/cluster/groups/failover-policy.ts',
     slip<typeof policy>(({ nodeList, firstFit }) => ({
       targetAfterFailure: (world, id, from) =>
         firstFit(
@@ -86,7 +86,7 @@ export const PLANTED_MODULES: readonly PlantedModule[] = [
   [
     'cluster',
     'a node that failed the group already is tried again',
-    'engine/cluster/groups/failover-policy.ts',
+    'simulation/engine/cluster/groups/failover-policy.ts',
     slip<typeof policy>(({ nodeList, firstFit, candidatesAfter }) => ({
       targetAfterFailure: (world, id, from) =>
         firstFit(world, id, candidatesAfter(nodeList(world, id), from)),
@@ -97,7 +97,7 @@ export const PLANTED_MODULES: readonly PlantedModule[] = [
   [
     'cluster',
     'the threshold of failovers is one too high',
-    'engine/cluster/groups/failover-budget.ts',
+    'simulation/engine/cluster/groups/failover-budget.ts',
     slip<typeof budget>(({ budgetIsSpent }) => ({
       budgetIsSpent: (ctx, id) => {
         const set = ctx.edit('groups', id);
@@ -114,7 +114,7 @@ export const PLANTED_MODULES: readonly PlantedModule[] = [
   [
     'cluster',
     'the vote of the witness is counted twice',
-    'engine/cluster/quorum/quorum.ts',
+    'simulation/engine/cluster/quorum/quorum.ts',
     slip<typeof quorum>(({ votesOf }) => ({
       votesOf: (world, id, members, online) => {
         const count = votesOf(world, id, members, online);
@@ -126,7 +126,7 @@ export const PLANTED_MODULES: readonly PlantedModule[] = [
   [
     'cluster',
     'half of the votes is enough',
-    'domain/clusters/quorum.ts',
+    'simulation/domain/clusters/quorum.ts',
     slip<typeof quorumDomain>(({ quorumVerdictOf, countVotes }) => ({
       quorumVerdictOf: (model, configured, members, seen) =>
         2 * members >= countVotes(model, configured, members, false).total
@@ -138,7 +138,7 @@ export const PLANTED_MODULES: readonly PlantedModule[] = [
   [
     'cluster',
     'of two equal sets of nodes the one with the highest numbers stays',
-    'engine/cluster/membership/routes.ts',
+    'simulation/engine/cluster/membership/routes.ts',
     slip<typeof routes>(({ fullyConnected }) => ({
       fullyConnected: (nodes, talk, favourite) =>
         fullyConnected(nodes.toReversed(), talk, favourite).toReversed(),
@@ -148,7 +148,7 @@ export const PLANTED_MODULES: readonly PlantedModule[] = [
   [
     'cluster',
     'a heartbeat too many may be missed',
-    'engine/cluster/membership/routes.ts',
+    'simulation/engine/cluster/membership/routes.ts',
     slip<typeof routes>(({ routesOf }) => ({
       routesOf: (world, a, b) =>
         routesOf(world, a, b).map((route) => ({ ...route, threshold: route.threshold + 1 })),
@@ -158,7 +158,7 @@ export const PLANTED_MODULES: readonly PlantedModule[] = [
   [
     'cluster',
     'whoever reaches the witness believes that it defends it',
-    'engine/cluster/quorum/witness.ts',
+    'simulation/engine/cluster/quorum/witness.ts',
     slip<typeof witness>(({ witnessSeenBy }) => ({
       witnessSeenBy: (world, id, members) => {
         const view = witnessSeenBy(world, id, members);
@@ -170,28 +170,28 @@ export const PLANTED_MODULES: readonly PlantedModule[] = [
   [
     'cluster',
     'votes are not counted anew when the witness is lost or a node leaves',
-    'engine/cluster/quorum/recount.ts',
+    'simulation/engine/cluster/quorum/recount.ts',
     slip<typeof recount>(() => ({ recount: nothing })),
     /I-09/,
   ],
   [
     'cluster',
     'what ran on a lost node is taken over as it was',
-    'engine/cluster/groups/takeover.ts',
+    'simulation/engine/cluster/groups/takeover.ts',
     slip<typeof takeover>(() => ({ clearGroup: nothing })),
     /I-|L-|trace/,
   ],
   [
     'cluster',
     'a group that found no node is not looked at when there is one',
-    'engine/cluster/groups/group.ts',
+    'simulation/engine/cluster/groups/group.ts',
     slip<typeof group>(() => ({ placeStranded: nothing })),
     /L-01/,
   ],
   [
     'cluster',
     'the look at the very instant at which a disk came Online counts as the next one',
-    'engine/cluster/resources/looks-alive.ts',
+    'simulation/engine/cluster/resources/looks-alive.ts',
     slip<typeof looksAlive>(() => ({
       nextLooksAliveAt: (onlineAt, now) => onlineAt + Math.ceil((now - onlineAt) / 5_000) * 5_000 + 5_000,
     })),
@@ -200,7 +200,7 @@ export const PLANTED_MODULES: readonly PlantedModule[] = [
   [
     'hyperv',
     'a restore that is broken off forgets whose processor the memory needs',
-    'engine/hyperv/saved-state.ts',
+    'simulation/engine/hyperv/saved-state.ts',
     slip<typeof savedState>(({ abandonRestore }) => ({
       abandonRestore: (ctx, id, cause, planned) => {
         abandonRestore(ctx, id, cause, planned);
@@ -213,7 +213,7 @@ export const PLANTED_MODULES: readonly PlantedModule[] = [
   [
     'orders',
     'a paused node may be the target of a move',
-    'engine/checks/cluster-checks.ts',
+    'simulation/engine/checks/cluster-checks.ts',
     slip<typeof clusterChecks>(({ checkGroupTarget: checkTarget }) => ({
       checkGroupTarget: (world, id, to, subject) => {
         const refusal = checkTarget(world, id, to, subject);
@@ -225,7 +225,7 @@ export const PLANTED_MODULES: readonly PlantedModule[] = [
   [
     'orders',
     'an order that is refused leaves a note behind',
-    'engine/checks/vm-checks.ts',
+    'simulation/engine/checks/vm-checks.ts',
     slip<typeof vmChecks>(({ checkCanShutDown: canShutDown }) => ({
       checkCanShutDown: (world, id) => {
         const refusal = canShutDown(world, id);

@@ -12,7 +12,9 @@ import { ALWAYS } from './documented-rules.ts';
 
 const { exports: tools, replacing } = await withSwitches<Tools & typeof datacenters & typeof watching>(
   BREACHES,
-  ['watched', 'datacenters', 'after-healing', 'same-way'].map((name) => `engine/testing/${name}.ts`),
+  ['watched', 'datacenters', 'after-healing', 'same-way'].map(
+    (name) => `simulation/engine/testing/${name}.ts`,
+  ),
 );
 
 /** What is false in the end: numbers of rules, or the words of what has none. */

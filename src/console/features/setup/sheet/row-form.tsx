@@ -90,7 +90,9 @@ function Control({ control, kind, cell: { field, text, isRefused }, onEnter }: C
         onChange={({ target }) => onEnter(target.value)}
       >
         {[...new Set([...field.suggest(''), text])].map((it) => (
-          <option key={it}>{it}</option>
+          <option key={it} value={it}>
+            {it}
+          </option>
         ))}
       </select>
     );

@@ -42,12 +42,15 @@ test('given the wholesaler, when the first purchase is entered, then ransomware 
   });
 
   await test.step('the purchase shows its cells, and gives them once it is saved', async () => {
+    const before = await purchase.boundingBox();
     await purchase.focus();
     await expect(afterAttack).toContainText('becomes');
+    expect(await purchase.boundingBox()).toEqual(before);
     const promised = (await afterAttack.textContent())!.split(' becomes ')[1];
     await page.keyboard.press('Enter');
     await page.getByRole('button', { name: 'Save setup' }).click();
-    await expect(afterAttack).toHaveText(promised);
+    await page.getByRole('dialog').waitFor({ state: 'hidden' });
+    await expect(afterAttack.locator('> :first-child')).toHaveText(promised);
     expect(await lab.read('/datacenter/setup')).toMatchObject({
       runbook: { contacts: [{ phone: '555-0110' }] },
     });

@@ -53,7 +53,7 @@ const enter = (field: HTMLElement, value: string) => {
 
 it('given the wholesaler, when the first purchase has the focus, then the attack shows no copy becoming four days', async () => {
   opened(WHOLESALER);
-  const afterAttack = async () => (await cellsOf('Picking')).at(-1)!.textContent;
+  const afterAttack = async () => (await cellsOf('Picking')).at(-1)!.lastElementChild!.textContent;
   const [first] = within(await screen.findByRole('region', { name: 'Purchases' })).getAllByRole('button');
   expect(await afterAttack()).toBe('No copy loses all');
   fireEvent.focus(first);

@@ -36,10 +36,15 @@ function ResultCell({ cell, table, pointed, onOpen }: Omit<Props, 'failures'> & 
   return (
     // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions -- the keyboard reaches every runbook through the heading
     <td title={strikeTitle(cell.strike)} onClick={() => onOpen(cell.strike)}>
-      {change ? (
-        <ChangedOutcome {...change} row={row} />
-      ) : (
-        <Outcome cell={pointed?.columns[cell.failure].cells[index] ?? cell} row={row} />
+      <Outcome cell={cell} row={row} isCovered={pointed !== null} />
+      {pointed && (
+        <span className="continuity-cover">
+          {change ? (
+            <ChangedOutcome {...change} row={row} />
+          ) : (
+            <Outcome cell={pointed.columns[cell.failure].cells[index]} row={row} />
+          )}
+        </span>
       )}
     </td>
   );

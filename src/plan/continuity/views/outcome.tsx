@@ -10,11 +10,12 @@ const VERDICTS: Record<Verdict, { icon: 'check' | 'warning'; title: string } | n
   unjudged: null,
 };
 
-export function Outcome({ cell, row }: { cell: Cell; row: ServiceRow }) {
+/** A covered cell is unseen, but keeps its size. Otherwise the purchases would move from under the pointer. */
+export function Outcome({ cell, row, isCovered }: { cell: Cell; row: ServiceRow; isCovered?: boolean }) {
   const { time, loss } = cellText(cell, row);
   const mark = VERDICTS[cell.verdict];
   return (
-    <span className="continuity-outcome" data-verdict={cell.verdict}>
+    <span className="continuity-outcome" data-verdict={cell.verdict} aria-hidden={isCovered || undefined}>
       {mark && <Icon name={mark.icon} title={mark.title} />}
       <b data-over={cell.misses.downtime || undefined}>{time}</b>{' '}
       {loss && <small data-over={cell.misses.lostWork || undefined}>{loss}</small>}

@@ -43,7 +43,8 @@ const wholesaler = () =>
     );
 
 it('when a proposed service is renamed, then other datacenters keep their dependencies', () => {
-  const needs = () => serviceRowsOf(productDatacenter('reference')).flatMap((it) => it.needs.map(({ service }) => service));
+  const needs = () =>
+    serviceRowsOf(productDatacenter('reference')).flatMap((it) => it.needs.map(({ service }) => service));
   const before = needs();
   expect(before).toContain('Order database');
   new Entering(productDatacenter('reference')).type(SERVICES, 'Order database', { Service: 'Ledger' });

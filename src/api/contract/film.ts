@@ -24,6 +24,10 @@ const ending = incidentEndingSchema.pick({ parts: true, machine: true }).extend(
   cost: about(z.number().nullable(), 'null if nothing that it stopped has a price'),
   moves: z.array(z.object({ vm: vmId, from: hostId, to: hostId, how: z.enum(MOVE_WAYS) })),
   ways: about(ways.nullable(), 'After a migration: its downtime, and that predicted for the other way'),
+  returns: about(
+    z.array(z.object({ service: z.string(), at: simMs, lastFor: vmId.nullable() })),
+    'After a disaster: when each service is back, and the machine that it waited for last',
+  ).optional(),
 });
 
 const film = z

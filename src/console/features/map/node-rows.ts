@@ -159,7 +159,10 @@ export const nodeRowsOf = (state: DatacenterState, places: FramePlacement): Node
     const host = tables.hosts.get(id);
     if (!host) return [];
     const tiles = places.vms[i].flatMap((slot) => tileOf(slot, host, state));
-    const copies = copiesOn.get(id) ?? [];
+    // A former primary that burned with its host has nothing more to tell.
+    const copies = (copiesOn.get(id) ?? []).filter(
+      (vm) => host.damage !== 'destroyed' || vm.replica!.mode === 'Primary' || !isReplicaLost(vm, tables),
+    );
     const removedAt = places.removedAt[i];
     const [row, replicas] = [
       hostRowOf(host, state),

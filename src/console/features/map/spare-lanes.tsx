@@ -35,7 +35,8 @@ const useLaneNotes = ({ group, scene }: GroupProps): Label[] => {
   const health = useClusterHealth().find(({ id }) => id === cluster);
   const decision = useDatacenter(({ tables, at }) => (cluster ? decisionText(cluster, tables, at) : ''));
   const transfer = useDerived(useMemo(() => stableValue((state) => transferOn(hosts, state)), [hosts]));
-  const quorum = health && quorumNoteOf(health, decision);
+  const isRuined = useDatacenter(({ tables }) => hosts.every((id) => tables.hosts.get(id)?.damage));
+  const quorum = health && !isRuined && quorumNoteOf(health, decision);
   const notes: Label[] = [];
   if (quorum) {
     const part = picturePartOf(`${cluster}.votes`, 'cluster', quorum.texts[0], {

@@ -29,7 +29,8 @@ type OutlineProps = {
 const MIN_FOR_GLYPH = 26;
 
 function Mark({ tile: { look, role } }: { tile: TileRow }) {
-  if (look.isEncrypted) return <Icon name="lock" size={13} className="map-shape" />;
+  const icon = look.mark ?? (look.isEncrypted && 'lock');
+  if (icon) return <Icon name={icon} size={13} className="map-shape" />;
   if (look.state === 'halted') return <StateShape state="halted" />;
   return look.tone === 'ok' && role !== '' ? <Glyph kind="tie" size={12} /> : <Shape tone={look.tone} />;
 }

@@ -1,4 +1,5 @@
-/** Beside the picture of a disaster: which copies survived, and what would have helped. */
+/** Beside the picture of a disaster: which copies survived, when work resumed, and what would have helped. */
+import { Fragment, useMemo } from 'react';
 import { stableValue } from '../../store/memo/stable-rows.ts';
 import { useDerived } from '../../store/selectors/rows.ts';
 import { StatusShape } from '../../ui/controls/status-badge.tsx';
@@ -7,6 +8,8 @@ import { lessonsOf } from '../../view-models/disaster/lessons.ts';
 import { copyRowsOf } from '../../view-models/disaster/survivors.ts';
 import { RepeatWithStore } from './repeat-with-store.tsx';
 import { Section } from './section.tsx';
+import { useFilm } from '../../api-hooks/film.ts';
+import { returnRowsOf } from '../../view-models/disaster/returns.ts';
 
 const SHAPES = {
   survived: { status: 'good', title: 'Survived' },
@@ -20,9 +23,28 @@ const news = stableValue((state) => {
   return disaster && { rows: copyRowsOf(disaster, state), lessons: lessonsOf(disaster, state) };
 });
 
+function Returns() {
+  const ending = useFilm()?.ending;
+  const rows = useDerived(
+    useMemo(() => stableValue((state) => (ending ? returnRowsOf(ending, state) : [])), [ending]),
+  );
+  return (
+    rows.length > 0 && (
+      <Section title="When work resumed">
+        <ul>
+          {rows.map(({ name, text }) => (
+            <li key={name}>
+              <b>{name}</b> {text}
+            </li>
+          ))}
+        </ul>
+      </Section>
+    )
+  );
+}
+
 export function DisasterNews() {
   const { rows = [], lessons = [] } = useDerived(news) ?? {};
-  const store = lessons.at(0)?.store;
   return (
     <>
       {rows.length > 0 && (
@@ -39,14 +61,17 @@ export function DisasterNews() {
           </ul>
         </Section>
       )}
+      <Returns />
       {lessons.length > 0 && (
         <Section title="What would have helped">
-          {lessons.map(({ title, text }) => (
-            <p key={title}>
-              <b>{title}.</b> {text}
-            </p>
+          {lessons.map(({ title, text, store }, i) => (
+            <Fragment key={title}>
+              <p>
+                <b>{title}.</b> {text}
+              </p>
+              {i === 0 && store && <RepeatWithStore store={store} />}
+            </Fragment>
           ))}
-          {store && <RepeatWithStore store={store} />}
         </Section>
       )}
     </>

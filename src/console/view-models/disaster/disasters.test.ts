@@ -17,6 +17,7 @@ import { lessonsOf } from './lessons.ts';
 import { disasterLossOf } from './lost-work.ts';
 import { storeCaptionsOf } from './store-text.ts';
 import { copyRowsOf } from './survivors.ts';
+import { returnRowsOf } from './returns.ts';
 
 const ATTACK: Fault = { kind: 'ransomwareAttack' };
 const FIRE: Fault = { kind: 'siteDestroyed', site: 'site:1' };
@@ -141,6 +142,14 @@ describe('a fire at the wholesaler', () => {
     expect(opened.overviewHeadline(film).sentence).toBe(
       'After 14 d, 2 of 3 services work, and Files stays down.',
     );
+    expect(returnRowsOf(film.ending!, opened.state())).toEqual([
+      { name: 'Picking', text: expect.stringMatching(/^after 1\d min/) },
+      { name: 'Order entry', text: expect.stringMatching(/^after 14 d: it waited for RDS\d$/) },
+    ]);
+    expect(film.ending!.parts.map(({ label }) => label)).toContainEqual(
+      expect.stringMatching(/^Reinstall RDS/),
+    );
+    expect(newsOf(opened).survived).toContainEqual(expect.stringMatching(/without the last \d+ s of work$/));
     expect(newsOf(opened).lessons).toEqual(['A backup outside Server room', 'More replicas in another site']);
     expect(opened.advice('vm:8')).toEqual([
       'Keep a replica or a backup of each virtual machine outside its site.',

@@ -8,6 +8,7 @@ import { restoredVms } from '../headline/lost-work.ts';
 import { lostMachinesIn, withoutCopyIn } from './current.ts';
 import { hourlyText } from './store-text.ts';
 import type { Disaster } from '../../../simulation/domain/backup/disaster.ts';
+import { whose } from './survivors.ts';
 
 /** `store` is the backup store that the lesson proposes. */
 export type DisasterLesson = { title: string; text: string; store?: ActionArgs['addBackupStore'] };
@@ -40,7 +41,7 @@ const ofLostData = ({ fault }: Disaster, state: DatacenterState): DisasterLesson
   ];
 };
 
-const ofHardware = ({ at, fault }: Disaster, state: DatacenterState): DisasterLesson[] => {
+const ofHardware = ({ at, fault, vms }: Disaster, state: DatacenterState): DisasterLesson[] => {
   const order = [...state.tables.jobs.values()].find(
     (it) => it.kind === 'replaceHardware' && it.startedAt >= at,
   );
@@ -49,7 +50,10 @@ const ofHardware = ({ at, fault }: Disaster, state: DatacenterState): DisasterLe
     restoredVms(state).some(({ lastRestore }) => (lastRestore?.at ?? -1) >= (order?.endedAt ?? Infinity));
   const title =
     fault.kind !== 'arrayDestroyed' ? 'More replicas in another site' : 'More replicas on other storage';
-  return hasWaited ? [{ title, text: 'They start in minutes, without new hardware.' }] : [];
+  const lost = new Set(withoutCopyIn(state));
+  const waited = vms.filter((vm) => !lost.has(vm) && !state.tables.vms.get(vm)?.replica);
+  const who = waited.length > 0 ? whose(waited, state) : 'They';
+  return hasWaited ? [{ title, text: `${who} would start in minutes, without new hardware.` }] : [];
 };
 
 const ofRestores = ({ at }: Disaster, { tables }: DatacenterState): DisasterLesson[] => {

@@ -4,7 +4,7 @@ import type { CopyFate, Disaster } from '../../../simulation/domain/backup/disas
 import type { BackupStore } from '../../../simulation/domain/backup/stores.ts';
 import { namesOf } from '../../../simulation/domain/diagnosis/wording.ts';
 import type { VmId } from '../../../simulation/domain/ids.ts';
-import { formatQuantity } from '../../../lib/format/format.ts';
+import { formatDuration, formatQuantity } from '../../../lib/format/format.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { nameOfIn } from '../../store/name-of.ts';
 import { isAttack, withoutCopyIn } from './current.ts';
@@ -14,7 +14,7 @@ export type CopyRow = { name: string; fate: CopyFate['fate']; text: string };
 
 const MAX_NAMED = 6;
 
-const whose = (vms: readonly VmId[], { tables }: DatacenterState): string =>
+export const whose = (vms: readonly VmId[], { tables }: DatacenterState): string =>
   vms.length > MAX_NAMED ? formatQuantity(vms.length, 'machine') : namesOf(vms, { nameOf: nameOfIn(tables) });
 
 const storeText = ({ protection, lost }: BackupStore, fate: CopyFate['fate'], disaster: Disaster): string => {
@@ -41,6 +41,11 @@ const FATES: Record<CopyFate['fate'], (was: string) => string> = {
   deleted: (was) => `${was} encrypted, too`,
 };
 
+const lostByFailover = (vms: readonly VmId[], { at }: Disaster, { tables }: DatacenterState): number =>
+  vms
+    .flatMap((vm) => tables.vms.get(vm)?.replica?.lastFailover ?? [])
+    .reduce((most, it) => (it.at >= at ? Math.max(most, it.workLostMs) : most), 0);
+
 const rowOf = (
   { kind, store: id, fate, vms: all }: CopyFate,
   disaster: Disaster,
@@ -60,11 +65,13 @@ const rowOf = (
   const vms = fate === 'survived' ? all.filter((vm) => hit.has(vm)) : all;
   if (id || vms.length === 0) return [];
   const isOne = vms.length === 1;
+  const lostMs = kind === 'recoveryPoint' && fate === 'survived' ? lostByFailover(vms, disaster, state) : 0;
+  const loss = lostMs > 0 ? `, without the last ${formatDuration(lostMs)} of work` : '';
   return [
     {
       name: NAMES[kind][Number(!isOne)],
       fate,
-      text: `of ${whose(vms, state)} ${FATES[fate](isOne ? 'was' : 'were')}`,
+      text: `of ${whose(vms, state)} ${FATES[fate](isOne ? 'was' : 'were')}${loss}`,
     },
   ];
 };

@@ -31,10 +31,15 @@ const strikeForms = ({ fault }: Disaster, { tables }: DatacenterState): Forms =>
 const nounOf = ({ fault: { kind } }: Disaster): string =>
   kind === 'ransomwareAttack' ? 'the attack' : kind === 'arrayDestroyed' ? 'the loss' : 'the fire';
 
+/** The short planned stops of a failback are no part of the disaster. */
+const downServices = ({ impact }: HeadlineContext): string[] =>
+  impact?.hindered.flatMap((it) => (isWaiting(it) && !it.planned ? it.name : [])) ?? [];
+
 /** Counts services, or machines where no services are known. */
-const countsOf = ({ impact, state }: HeadlineContext) => {
+const countsOf = (situation: HeadlineContext) => {
+  const { impact, state } = situation;
   const { vms, serving } = availableCountIn(state);
-  const down = impact?.hindered.filter(isWaiting).length ?? 0;
+  const down = downServices(situation).length;
   return impact?.services
     ? { noun: 'service', all: impact.services, up: Math.max(0, impact.services - down) }
     : { noun: 'machine', all: vms, up: serving };
@@ -125,7 +130,7 @@ const ended = (situation: HeadlineContext): Account | null => {
   if (film?.outcome !== 'someStayDown' || film.ending!.at > state.at) return null;
   const { parts, machine, ms } = film.ending!;
   const lost = withoutCopyIn(state);
-  const down = impact?.hindered.filter(isWaiting).map(({ name }) => name) ?? [];
+  const down = downServices(situation);
   const staying = down.length === 1 ? [`${down[0]} stays down`] : [];
   const result = `After ${formatDuration(ms)}, ${workingText(situation)}`;
   return {

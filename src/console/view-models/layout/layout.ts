@@ -75,7 +75,7 @@ export type PictureLayout = Size &
 /** The gap between the work lane and the hosts. */
 const BELOW_LANE = 19;
 /** The width that the label of a site or switch needs besides its name: a bay, an icon, and a word on its state. */
-const BESIDE = { site: BAY + 90, switch: BAY + 44 };
+const BESIDE = { site: BAY + 125, switch: BAY + 44 };
 
 type Placing = Context & { waitingY: number; hostHeight: number };
 

@@ -60,6 +60,7 @@ export const lossAppearance = (
     tone: 'error',
     word,
     text: `Files lost, ${text}`,
+    ...(way !== 'none' && { mark: way === 'install' ? 'refresh' : 'check' }),
     ...(isLocked ? { isEncrypted: true } : { isAway: true }),
   };
 };

@@ -39,6 +39,7 @@ const serverParts = (server: Server, cluster: Cluster, state: DatacenterState): 
   );
   const isLost = !vm && server.site !== null && state.tables.sites.get(server.site)?.down === true;
   const conditionOf = (role: ServerRole): PartCondition => {
+    if (server.damage) return failed(server.damage === 'destroyed' ? 'Destroyed' : 'Encrypted');
     if (isLost) return failed('No power');
     if (server.stopped.includes(role)) return failed('Stopped');
     if (silent) return SILENCES[silent.why];

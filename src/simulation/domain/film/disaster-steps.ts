@@ -7,6 +7,7 @@ import type { SimMs } from '../units.ts';
 
 export const DISASTER_STEPS = {
   unnoticed: 'Nobody notices',
+  lost: 'Files lost',
   unordered: 'Wait for you',
   containing: 'Contain the attack',
   directory: 'Recover the directory',
@@ -70,6 +71,9 @@ export const disasterStepsOf = (
   const end = own.find(({ kind }) => HAS_FILES.has(kind) || (isAttack && kind === 'vmStarting'));
   if (!end && (to !== null || !(vm.loss || isAttack))) return null;
   const begun = own.find(({ kind }) => OWN_WORK[kind]) ?? end;
+  // The steps of a recovery tell nothing about a machine that is not part of it.
+  if (!begun && !vm.loss?.rebuild && events.some(({ kind }) => OWN_WORK[kind] ?? HAS_FILES.has(kind)))
+    return { steps: [{ label: DISASTER_STEPS.lost, at: strike.at }], until: Infinity };
   const needsHardware = !begun || events.some(({ kind, id }) => kind === 'hardwareReplaced' && id < begun.id);
   const steps: { step: Step; at: SimMs }[] = [{ step: isAttack ? 'unnoticed' : 'unordered', at: strike.at }];
   for (const event of events.filter(({ id }) => id < (end?.id ?? Infinity))) {

@@ -21,6 +21,9 @@ export type MigrationWays = {
   hasLive: boolean;
 };
 
+/** `lastFor`: the machine that the service waited for last. */
+export type ServiceReturn = { service: string; at: SimMs; lastFor: VmId | null };
+
 /** The bar of all the time in which people waited. If nobody did, the bar of the work that the action caused. */
 export type FilmEnding = Pick<IncidentEnding, 'parts' | 'machine'> & {
   /** When the bar begins, which can be before the film, and when the ending is reached. */
@@ -34,6 +37,8 @@ export type FilmEnding = Pick<IncidentEnding, 'parts' | 'machine'> & {
   moves: FilmMove[];
   /** null unless the bar is about a migration. */
   ways: MigrationWays | null;
+  /** After a disaster: the services that come back, the earliest first. */
+  returns?: ServiceReturn[] | undefined;
 };
 
 /** `someStayDown`: the recovery from a disaster has brought back what it could. */

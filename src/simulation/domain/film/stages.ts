@@ -116,6 +116,7 @@ export const STEP_STAGES: ReadonlyMap<string, Stage> = new Map([
 /** The stages of a recovery from a disaster, by the step of the outage. */
 export const DISASTER_STAGES: Readonly<Record<string, Stage>> = {
   [DISASTER_STEPS.unnoticed]: { label: DISASTER_STEPS.unnoticed, kind: 'down' },
+  [DISASTER_STEPS.lost]: { label: DISASTER_STEPS.lost, kind: 'down' },
   [DISASTER_STEPS.unordered]: WAIT_FOR_YOU,
   [DISASTER_STEPS.containing]: wait(DISASTER_STEPS.containing),
   [DISASTER_STEPS.directory]: work(DISASTER_STEPS.directory),

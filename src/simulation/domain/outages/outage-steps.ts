@@ -166,6 +166,7 @@ const WAITS: ReadonlySet<string> = new Set([
   'Unmonitored',
   'Paused-Critical',
   DISASTER_STEPS.unnoticed,
+  DISASTER_STEPS.lost,
   DISASTER_STEPS.unordered,
   DISASTER_STEPS.hardware,
 ]);

@@ -23,7 +23,7 @@ export const isSlow = ({ interval }: Disruption): boolean => interval?.cause.kin
 type OutageBehind = (disruption: Disruption) => AnyOutage | undefined;
 
 /** Returns a function that finds the outage of the virtual machine behind a hindrance, if there is one. */
-const outagesBehindIn = (world: World): OutageBehind => {
+export const outagesBehindIn = (world: World): OutageBehind => {
   const outages = new Map(machineOutages(world).map((it) => [`${it.vm} ${it.from}`, it]));
   return ({ interval, outage }) =>
     interval?.cause.kind === 'down'

@@ -22,6 +22,8 @@ import { workDoneSince } from '../../engine/manage/copy-loss.ts';
 import { copiesToKeep, isOfReplication } from '../../engine/manage/copies.ts';
 import { encryptedIn } from '../../engine/answers/diagnosis/copy-threat.ts';
 import { discardedWork, type DiscardedWork } from '../../engine/manage/discarded-work.ts';
+import { holdsWork, wayBackOf } from '../../engine/manage/recovery/way-back.ts';
+import { backupLoss } from '../../domain/backup/backup.ts';
 
 type Lost = CopyLoss & {
   vms: readonly VmId[];
@@ -51,6 +53,8 @@ const lostBy = ({ kind, ids, data }: SimEvent, world: World): Lost | undefined =
   switch (kind) {
     case 'backupRestored':
       return { vms: [vm], workLostMs, from: Number(data!.backupAt) };
+    case 'vmCopiedBack':
+      return { vms: [vm], workLostMs, from: world.vms[vm].lastRestore?.point?.at };
     // Recorded so that its cancellation is not mistaken for that of an earlier failover.
     case 'replicaPrepared':
       return { vms: [vm], workLostMs: 0 };
@@ -92,6 +96,7 @@ const lostBy = ({ kind, ids, data }: SimEvent, world: World): Lost | undefined =
 /** The events of `lostBy`. */
 const LOSING = new Set<SimEvent['kind']>([
   'backupRestored',
+  'vmCopiedBack',
   'replicaFailedOver',
   'checkpointRestored',
   'copyMadeWritable',
@@ -145,12 +150,16 @@ const reviseFailover = (losses: readonly RecordedLoss[], event: SimEvent, world:
     });
 };
 
+/** A disaster is measured by the work of users, which a domain controller or a print server does not hold. */
+const isWithoutWork = (world: World, vm: VmId | undefined): boolean =>
+  vm !== undefined && Object.keys(world.disasters).length > 0 && !holdsWork(world, world.vms[vm]);
+
 /** Records an event's loss. Call it at the instant of the event: the world keeps only the last loss. */
 export const noteLoss = (losses: RecordedLoss[], event: SimEvent, world: World): void => {
   if (event.ids.vm) reviseFailover(losses, event, world);
   if (event.kind === 'replicaFailedOver') forgetReturnedDisks(losses, world.vms[event.ids.vm!]);
   const lost = lostBy(event, world);
-  if (!lost) return;
+  if (!lost || isWithoutWork(world, event.ids.vm)) return;
   const scope = { isOfReplication: event.kind === 'replicaFailedOver', before: event.id };
   const pieces =
     lost.from === undefined ? null : discardedWork(world, world.vms[lost.vms[0]], lost.from, scope);
@@ -214,7 +223,17 @@ const lossOfBestCopy = (world: World, vm: VmId): RecordedLoss | undefined => {
   return { vms: [vm], from: at, workLostMs, pieces, missingDisks };
 };
 
-/** Returns the losses on destroyed LUNs and by encryption. Data is lost once it is destroyed, even before any restore. */
+/** Returns what a machine without files loses on its way back. */
+const lossOfFiles = (world: World, vm: World['vms'][string]): RecordedLoss => {
+  const back = vm.loss!.rebuild?.point ? { point: vm.loss!.rebuild.point } : wayBackOf(world, vm);
+  const from =
+    'point' in back ? back.point.at : 'copy' in back ? back.copy.at : 'at' in back ? back.at : null;
+  return from === null
+    ? { vms: [vm.id], workLostMs: 0, isTotal: true }
+    : { vms: [vm.id], from, workLostMs: backupLoss(vm, { at: from }).workLostMs };
+};
+
+/** Returns the losses on destroyed LUNs, by a disaster and by encryption. Data is lost once it is destroyed, even before any restore. */
 export const destroyedIn = (world: World): RecordedLoss[] => {
   const luns = [
     ...Object.values(world.arrays).flatMap((array) => (array.dataLost ? array.luns : [])),
@@ -229,5 +248,9 @@ export const destroyedIn = (world: World): RecordedLoss[] => {
   const encrypted = encryptedIn(world)
     .filter((vm) => stopOf(world.vms[vm]) !== null && !world.vms[vm].testOf)
     .map((vm): RecordedLoss => lossOfBestCopy(world, vm) ?? { vms: [vm], workLostMs: 0, isTotal: true });
-  return [...onLuns, ...encrypted];
+  const withoutFiles = Object.values(world.vms).filter(({ loss }) => loss);
+  return [
+    ...[...onLuns, ...encrypted].filter(({ vms: [vm] }) => !world.vms[vm].loss),
+    ...withoutFiles.map((vm) => lossOfFiles(world, vm)),
+  ].filter(({ vms: [vm] }) => !isWithoutWork(world, vm));
 };

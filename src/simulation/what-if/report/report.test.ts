@@ -61,6 +61,20 @@ it('given a mail server that fails before its last log is copied, then that log 
   expect(machines).toMatchObject([{ name: 'EX01', workLost: 'the mail in 1 log file' }]);
 });
 
+it('given a fire, then a machine without a copy has lost all its work, and a domain controller none', () => {
+  const actions = [fault(10 * SECOND, { kind: 'siteDestroyed', site: 'site:1' })];
+  const {
+    scenario,
+    engine: { world },
+  } = playedTo('wholesaler', actions, 60 * SECOND);
+  const { worstLoss, machines } = finished(
+    buildReport({ scenario, actions, at: world.now, shown: shownChecksum(world) }),
+  );
+  const lostBy = Object.fromEntries(machines.map(({ name, workLost }) => [name, workLost]));
+  expect(worstLoss).toMatchObject({ isTotal: true });
+  expect(lostBy).toMatchObject({ FILE: 'all data', DC1: '', SQL: expect.stringMatching(/\d/) });
+});
+
 it('given a record without a freeze that a replay has, then the report tells the record, and no what-if passes for it', () => {
   const actions = [
     fault(10 * SECOND, { kind: 'storagePathLoss', host: 'host:3', path: 'active' }),

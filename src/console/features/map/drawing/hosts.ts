@@ -113,14 +113,12 @@ const withTexts = (seat: Seat<Machine>, context: HostContext): MachineSeat => {
 };
 
 /** The machines of a destroyed host stand above its stump. */
-const aboveStump = (box: HostBox): HostBox => ({
-  ...box,
-  body: { ...box.body, y: box.y + STUMP.above, h: Math.max(0, box.h - STUMP.above - STUMP.min) },
-});
+export const bodyOf = ({ look }: NodeRow, { body, y, h }: HostBox): HostBox['body'] =>
+  look.isRuin ? { ...body, y: y + STUMP.above, h: Math.max(0, h - STUMP.above - STUMP.min) } : body;
 
 export const drawHost = (row: NodeRow, box: HostBox, context: HostContext): DrawnHost => {
   const { seating, measure, clock } = context;
-  const { body } = row.look.isRuin ? aboveStump(box) : box;
+  const body = bodyOf(row, box);
   const occupants = row.tiles
     .toSorted((a, b) => turnOf(a, row) - turnOf(b, row))
     .map((tile) => machineOf(tile, row, body, context));

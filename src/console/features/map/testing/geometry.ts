@@ -27,7 +27,7 @@ import { diskRowOf } from '../disk-rows.ts';
 import { drawnOf, type Drawn } from '../drawing/drawn.ts';
 import { flowMarksOf } from '../drawing/flow.ts';
 import { crossingsOf, hostsOfZone } from '../drawing/gaps.ts';
-import type { DrawnHost, MachineSeat } from '../drawing/hosts.ts';
+import { bodyOf, type DrawnHost, type MachineSeat } from '../drawing/hosts.ts';
 import { memoryLabels, transfersIn } from '../drawing/memory.ts';
 import { WIDTHS } from '../drawing/row-texts.ts';
 import { spareLanesOf } from '../drawing/spare-lanes.ts';
@@ -108,9 +108,10 @@ const overlapsAmong = (things: readonly Thing[], size: Size): string[] =>
   ]);
 
 const holesIn = ({ box, seats, row }: DrawnHost): string[] => {
-  const bottoms = [box.body.y, ...seats.map((seat) => bottomOf(seat) + (seat.isSquare ? 0 : ROW_GAP))];
+  const body = bodyOf(row, box);
+  const bottoms = [body.y, ...seats.map((seat) => bottomOf(seat) + (seat.isSquare ? 0 : ROW_GAP))];
   return seats.flatMap((seat) => {
-    if (!isInside(seat, box.body)) return `${seat.occupant.tile.name} is outside of ${row.name}`;
+    if (!isInside(seat, body)) return `${seat.occupant.tile.name} is outside of ${row.name}`;
     return bottoms.some((y) => Math.abs(y - seat.y) < 0.5) ? [] : `${row.name} has a hole`;
   });
 };

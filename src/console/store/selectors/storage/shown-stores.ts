@@ -1,6 +1,6 @@
 /** The backup stores that the picture and the tree show. */
 import { useMemo } from 'react';
-import type { BackupStore } from '../../../../simulation/domain/backup/stores.ts';
+import { ASSUMED_STORE, type BackupStore } from '../../../../simulation/domain/backup/stores.ts';
 import type { DatacenterState } from '../../datacenter-store.ts';
 import { recordsWhere } from '../../memo/records-where.ts';
 import { stableValue } from '../../memo/stable-rows.ts';
@@ -14,9 +14,12 @@ export const withoutFilesIn = recordsWhere('vms', ({ loss }) => loss !== undefin
 export const hasLostFiles = (state: DatacenterState): boolean =>
   state.tables.disasters.size > 0 && withoutFilesIn(state).length > 0;
 
-/** A store that is only assumed stays out of sight until a disaster depends on it. */
+const isDefault = ({ assumed, name, outside, protection }: BackupStore): boolean =>
+  assumed === true || (name === ASSUMED_STORE.name && outside && protection === 'online');
+
+/** A store that nobody has described stays out of sight until a disaster depends on it. */
 export const shownStoresIn = ({ tables }: DatacenterState): BackupStore[] =>
-  [...tables.stores.values()].filter(({ assumed }) => !assumed || tables.disasters.size > 0);
+  [...tables.stores.values()].filter((store) => !isDefault(store) || tables.disasters.size > 0);
 
 /** `layer` is the user's choice, if there is one. A selected store is always drawn. */
 export const useShownStores = (layer: boolean | undefined, selected: string | null): readonly StorePlace[] =>

@@ -1,5 +1,5 @@
 /** The film of a recovery from a disaster. It lasts for days, and also has an ending if some machines stay down. */
-import type { Film, FilmEnding, FilmScene } from '../../../domain/film/film.ts';
+import type { Film, FilmEnding, FilmScene, ServiceReturn } from '../../../domain/film/film.ts';
 import type { JobKind } from '../../../domain/actions/job-labels.ts';
 import type { SimSpan } from '../../../domain/services/intervals.ts';
 import { HOUR, type SimMs } from '../../../domain/units.ts';
@@ -8,7 +8,7 @@ import { servicesIn } from '../../business/services/defined.ts';
 import { machineOutages } from '../../business/figures/losses.ts';
 import { allOf } from '../../kernel/small-tables.ts';
 import type { World } from '../../kernel/world.ts';
-import { barOf } from '../incident-ending.ts';
+import { barOf, isSlow, outagesBehindIn } from '../incident-ending.ts';
 import { overlaid } from '../recorded-work.ts';
 import { spansOf } from './work.ts';
 
@@ -84,15 +84,26 @@ const untilLastReturn = (world: World, incident: FoundIncident): FoundIncident |
       ? { from: outage.from, to: outage.to, reach: outage.to, planned: false, isPriced: false, outage }
       : [],
   );
-  const last = [...outages, ...ended]
-    .filter(({ planned }) => !planned)
-    .toSorted((a, b) => a.to - b.to)
-    .at(-1);
-  if (!last) return null;
+  const returns = [...outages, ...ended].filter(({ planned }) => !planned).toSorted((a, b) => a.to - b.to);
+  const latest = returns.at(-1);
+  if (!latest) return null;
+  // What people waited for says more than a spare machine that is back a little later.
+  const last =
+    returns.findLast((it) => 'interval' in it && !isSlow(it) && it.to > latest.to - FAILOVERS_MS) ?? latest;
   const hindrances = incident.hindrances.flatMap((it) =>
     it.from < last.to && it !== last ? { ...it, to: Math.min(it.to, last.to) } : [],
   );
   return { ...incident, to: last.to, isOpen: false, hindrances: [...hindrances, last] };
+};
+
+const returnsOf = (world: World, { hindrances }: FoundIncident): ServiceReturn[] => {
+  const waits = hindrances.filter((it) => it.interval && !it.planned && !isSlow(it));
+  const outageBehind = outagesBehindIn(world);
+  const last = new Map(waits.toSorted((a, b) => a.to - b.to).map((it) => [it.interval!.service, it]));
+  return [...last]
+    .filter(([, { to }]) => to <= world.now)
+    .map(([service, wait]) => ({ service, at: wait.to, lastFor: outageBehind(wait)?.vm ?? null }))
+    .toSorted((a, b) => a.at - b.at);
 };
 
 /** `incident` is the one that the disaster began, and `span` the whole film. Returns null if no machine comes back. */
@@ -115,6 +126,7 @@ export const recoveryFilmOf = (
       : null,
     moves: [],
     ways: null,
+    returns: returnsOf(world, incident),
   };
   const ends = incident.hindrances.flatMap(({ to }) => (to > span.from && to < returned.to ? to : []));
   const firstEnd = ends

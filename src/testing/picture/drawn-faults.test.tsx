@@ -37,11 +37,14 @@ const openDatacenter = (name: string): Opened =>
 const cable = ({ host, network }: { host: string; network: string }) => [`${host}.${network}`];
 const paths = ({ host }: { host: string }) => [`${host}.paths`];
 const witnessDisk = (_: unknown, { luns }: World) => [Object.values(luns).find(({ witness }) => witness)!.id];
+const everything = (_: unknown, { hosts, arrays }: World) => [...Object.keys(hosts), ...Object.keys(arrays)];
 const cutOff = () => ['cluster:1.side-2'];
 
 /** The parts that a fault hits, where these are not simply the objects that it names. */
 const HIT: { [K in FaultKind]?: (fault: FaultOf<K>, world: World) => string[] } = {
-  sitePowerLoss: (_, { hosts, arrays }) => [...Object.keys(hosts), ...Object.keys(arrays)],
+  sitePowerLoss: everything,
+  datacenterDestroyed: everything,
+  ransomwareAttack: everything,
   siteLoss: ({ site }, { hosts, arrays }) => [
     site,
     ...[...Object.values(hosts), ...Object.values(arrays)]
@@ -94,8 +97,9 @@ const MARKED = ['failed', 'atRisk', 'halted'];
 /** The Map shows these by what follows at once: a boot or a shutdown. */
 const RESTARTS: ReadonlySet<FaultKind> = new Set(['blueScreen', 'guestBugcheck', 'guestShutdown']);
 
-/** The samples for faults that Windows Server 2008 cannot have. */
+/** The samples for faults that the reference datacenter cannot have. */
 const NEEDS: Partial<Record<FaultKind, string>> = {
+  siteDestroyed: 'two-sites',
   cloudKeyChanged: 'cloud-witness',
   replicationError: 'replica',
   checkpointLeft: 'three-nodes',

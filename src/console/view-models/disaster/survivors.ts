@@ -8,6 +8,7 @@ import { formatDuration, formatQuantity } from '../../../lib/format/format.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { nameOfIn } from '../../store/name-of.ts';
 import { isAttack, withoutCopyIn } from './current.ts';
+import { withoutFilesIn } from '../../store/selectors/storage/shown-stores.ts';
 
 /** `text` continues the name. */
 export type CopyRow = { name: string; fate: CopyFate['fate']; text: string };
@@ -52,6 +53,10 @@ const rowOf = (
   state: DatacenterState,
 ): CopyRow[] => {
   const store = id && state.tables.stores.get(id);
+  const isStillEmpty = ({ at, after }: BackupStore['lost'][number]) =>
+    at < disaster.at && after === null && withoutFilesIn(state).some(({ loss }) => loss!.at <= at);
+  if (store && fate === 'survived' && store.lost.some(isStillEmpty))
+    return [{ name: store.name, fate: 'deleted', text: 'had already lost its backups' }];
   if (store)
     return [
       {

@@ -43,7 +43,7 @@ const played = (datacenter: DatacenterName, kind: FaultKind, isBusy: boolean) =>
 };
 
 const cases = FAULT_KINDS.flatMap((kind) =>
-  (kind in SITE_FAULTS
+  (kind in SITE_FAULTS || kind === 'siteDestroyed'
     ? (['two-sites'] as const)
     : kind === 'cloudKeyChanged'
       ? (['cloud-witness'] as const)

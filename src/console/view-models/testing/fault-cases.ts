@@ -236,22 +236,22 @@ export const FAULT_CASES: Record<FaultKind, FaultCase> = {
     host: 'OK',
     next: 'no backup, checkpoint or recovery point',
   }),
-  arrayDestroyed: nodeLost('{array} was destroyed', 'other storage', {
+  arrayDestroyed: nodeLost('{array} is destroyed', 'other storage', {
     problem: '{array} is destroyed',
     host: 'OK',
     machine: 'Stopped',
   }),
-  siteDestroyed: nodeLost('{site} was destroyed', 'outside its site', {
+  siteDestroyed: nodeLost('Fire destroyed {site}', 'outside its site', {
     problem: '{site} is destroyed',
     host: 'Not Responding',
     machine: 'Stopped',
   }),
-  datacenterDestroyed: nodeLost('datacenter was destroyed', 'outside the datacenter', {
+  datacenterDestroyed: nodeLost('Fire destroyed the datacenter', 'outside the datacenter', {
     problem: 'is destroyed',
     host: 'Not Responding',
     machine: 'Stopped',
   }),
-  ransomwareAttack: nodeLost('attacked the domain', 'immutable or offline', {
+  ransomwareAttack: nodeLost('Ransomware hit the whole domain', 'immutable or offline', {
     problem: 'The domain is compromised',
     host: 'Not Responding',
     machine: 'Stopped',

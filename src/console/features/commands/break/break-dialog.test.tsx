@@ -16,6 +16,7 @@ import { verdictOf } from '../../../view-models/testing/answered.ts';
 import { openConsole } from '../../faults/testing/console.tsx';
 import { faultQuery } from '../applicable-faults.ts';
 import { BreakDialog } from './break-dialog.tsx';
+import { DISASTERS } from './fault-list.ts';
 
 afterEach(cleanup);
 
@@ -152,7 +153,9 @@ it.each(IS_THOROUGH ? DATACENTERS.map(({ file }) => file.replace('.json', '')) :
       fireEvent.click(tab);
       return names();
     });
-    expect(listed.toSorted()).toEqual(applicable.map(({ title }) => title).toSorted());
+    // The disasters are pictures.
+    const named = applicable.filter(({ fault }) => !(fault! in DISASTERS));
+    expect(listed.toSorted()).toEqual(named.map(({ title }) => title).toSorted());
     const found = FAULTS.map(({ title }) => {
       type(title);
       const row = document.querySelectorAll('.break-list label').item(names().indexOf(title));

@@ -46,6 +46,7 @@ export const openForm = (form: ActionForm, { os = '2008', script = () => null }:
   kill(console.engine, hasReplicas ? 'A2' : 'NODE2');
   accepted(console.engine, 'evacuateNode', { host: 'host:1' });
   accepted(console.engine, 'createHostGroup', { name: 'Berlin', parent: null });
+  if (form.id.includes('BackupStore')) accepted(console.engine, 'addBackupStore', { name: 'NAS' });
   console.show();
   const sent: Sent[] = [];
   const apiFetch: ApiFetch = async (path, init) => {
@@ -87,6 +88,8 @@ const valuesOf = (control: HTMLElement): string[] =>
     .map(({ value }) => value)
     .filter((value) => value !== '' && value !== NONE);
 
+const TEXTS = { 'IP address': '10.1.20.15', 'First backup at': '21:00', 'Last test': '2026-03-31' };
+
 /** Returns a value that the field allows and that differs from the current one. */
 const newValueFor = (shape: FieldShape, control: HTMLElement): string => {
   // A free-text field may become a dropdown once the machine is chosen.
@@ -104,10 +107,10 @@ const newValueFor = (shape: FieldShape, control: HTMLElement): string => {
     }
     case 'json':
       return '{"a":1}';
-    default:
-      return (control as HTMLInputElement).labels?.[0]?.textContent.startsWith('IP address')
-        ? '10.1.20.15'
-        : 'x';
+    default: {
+      const label = (control as HTMLInputElement).labels?.[0]?.textContent ?? '';
+      return Object.entries(TEXTS).find(([start]) => label.startsWith(start))?.[1] ?? 'x';
+    }
   }
 };
 

@@ -69,6 +69,7 @@ const PROMISES: Record<string, [presses: string[], result: object]> = {
     { ...FAILS_OVER, hosts: ['HV-B1', 'HV-B2'], events: having('siteTakesOver') },
   ],
   replica: [['Take down Site A'], STOPS],
+  wholesaler: [['Start a ransomware attack'], { down: 14, people: 'are down' }],
   'twelve-nodes': [[CUT], FAILS_OVER],
   'vmware-beside-hyper-v': [
     ['Cut the power to ESX02'],

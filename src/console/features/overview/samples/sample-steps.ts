@@ -47,11 +47,12 @@ const takeDown = (site: string): SampleStep => ({
   actions: (id) => [inject({ kind: 'siteLoss', site: id('sites', site) })],
 });
 
-const ATTACK: SampleStep = {
+/** `host` tells the sample from another datacenter with its name. */
+const attack = (host: string): SampleStep => ({
   label: 'Start a ransomware attack',
   icon: 'lock',
-  actions: () => [inject({ kind: 'ransomwareAttack' })],
-};
+  actions: (id) => (id('hosts', host) ? [inject({ kind: 'ransomwareAttack' })] : []),
+});
 
 const restart = (name: string): SampleStep => ({
   label: `Restart ${name}`,
@@ -126,7 +127,7 @@ export const SAMPLES: Readonly<Record<string, Sample>> = {
     welcome: 'Move a machine while it runs.',
     steps: [liveMigrate('R2-SQL01', 'R2NODE02')],
   },
-  'Food wholesaler': { welcome: 'A cluster, replicas and a backup. Attack them.', steps: [ATTACK] },
+  'Food wholesaler': { welcome: 'A cluster, replicas and a backup. Attack them.', steps: [attack('HV1')] },
   'Two sites': { welcome: 'Lose a site, then fail it over by hand.', steps: [takeDown('Site A')] },
   'Four nodes and a spare': {
     welcome: 'What does a fifth node change?',

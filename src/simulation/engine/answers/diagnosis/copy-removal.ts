@@ -28,7 +28,11 @@ export const removedBy = (world: World, vms: readonly VmId[], act: () => unknown
   act();
   return vms.flatMap((vm, i) => {
     const after = new Map(olderCopiesOf(world, vm).map((copy) => [copyId(copy), copy.expiresAt ?? Infinity]));
+    // After a disaster, the backups of a recovered machine simply resume, and so the old ones expire as usual.
+    const isRoutine = (copy: VmCopy) =>
+      world.nextId.recovery !== undefined && copy.kind === 'backup' && after.has(copyId(copy));
     return before[i]
+      .filter((copy) => !isRoutine(copy))
       .map((copy) => ({ vm, copy, at: world.now, endsAt: after.get(copyId(copy)) ?? world.now }))
       .filter(({ copy, endsAt }) => endsAt < (copy.expiresAt ?? Infinity));
   });

@@ -44,6 +44,7 @@ const VERSIONS: Partial<Record<string, ClusterOs[]>> = {
   'sample-replica': ['2022'],
   'sample-r2-shared-volumes': ['2008R2'],
   'sample-three-nodes': ['2022'],
+  'sample-wholesaler': ['2022'],
   'sample-windows-server-2016': ['2016'],
   'votes-that-adapt': ['2022'],
   'upgrading-a-cluster': ['2016'],

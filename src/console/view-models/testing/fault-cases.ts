@@ -149,7 +149,7 @@ export const FAULT_CASES: Record<FaultKind, FaultCase> = {
     host: 'OK',
     machine: 'Stopped',
     in: { reference: MIRROR_LEFT, 'r2-shared-volumes': MIRROR_LEFT },
-    next: 'Replace the disks and restore the LUNs',
+    next: 'replace the disks and restore the LUNs',
   }),
   driveFailure: harmless('{host} has a failed drive', 'Needs Attention'),
   drivePulled: harmless('{host} is missing a drive', 'Needs Attention'),
@@ -234,7 +234,7 @@ export const FAULT_CASES: Record<FaultKind, FaultCase> = {
   dataEncrypted: nodeLost('encrypted', 'Keep backups or recovery points', {
     problem: '{vm}',
     host: 'OK',
-    next: 'no backup, checkpoint or recovery point',
+    next: 'Go back to the backup',
   }),
   arrayDestroyed: nodeLost('{array} is destroyed', 'other storage', {
     problem: '{array} is destroyed',
@@ -249,12 +249,12 @@ export const FAULT_CASES: Record<FaultKind, FaultCase> = {
   datacenterDestroyed: nodeLost('Fire destroyed the datacenter', 'outside the datacenter', {
     problem: 'is destroyed',
     host: 'Not Responding',
-    machine: 'Stopped',
+    machine: 'Host Not Responding',
   }),
   ransomwareAttack: nodeLost('Ransomware hit the whole domain', 'immutable or offline', {
     problem: 'The domain is compromised',
     host: 'Not Responding',
-    machine: 'Stopped',
+    machine: 'Host Not Responding',
   }),
   cpuSurge: harmless('{vm} has an unusually high CPU load'),
   memorySurge: harmless('{vm} uses an unusual amount of memory'),

@@ -11,7 +11,7 @@ import type { World } from '../../kernel/world.ts';
 import { barOf, isSlow, outagesBehindIn } from '../incident-ending.ts';
 import { overlaid } from '../recorded-work.ts';
 import { spansOf } from './work.ts';
-import { noticedByPeople } from '../../business/services/users.ts';
+import { usedByPeople } from '../../business/services/users.ts';
 
 const RECOVERY_JOBS: ReadonlySet<JobKind> = new Set<JobKind>([
   'replaceHardware',
@@ -98,8 +98,8 @@ const untilLastReturn = (world: World, incident: FoundIncident): FoundIncident |
 };
 
 const returnsOf = (world: World, { hindrances }: FoundIncident): ServiceReturn[] => {
-  const noticed = new Set<string | undefined>(noticedByPeople(servicesIn(world)).map(({ name }) => name));
-  const waits = hindrances.filter((it) => noticed.has(it.interval?.service) && !it.planned && !isSlow(it));
+  const used = new Set<string | undefined>(usedByPeople(servicesIn(world)).map(({ name }) => name));
+  const waits = hindrances.filter((it) => used.has(it.interval?.service) && !it.planned && !isSlow(it));
   const outageBehind = outagesBehindIn(world);
   const last = new Map(waits.toSorted((a, b) => a.to - b.to).map((it) => [it.interval!.service, it]));
   return [...last]

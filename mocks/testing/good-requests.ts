@@ -412,6 +412,11 @@ const askedOf = async (lab: ApiLab, name: OperationName): Promise<Asked> => {
   const { path } = COLLECTIONS[kind];
   if (kind === 'sites' || kind === 'siteLinks')
     return { path: how === 'list' ? path : `${path}/${COLLECTIONS[kind].one}:1`, before: FAILED_OVER };
+  if (kind === 'stores' || kind === 'disasters')
+    return {
+      path: how === 'list' ? path : `${path}/${COLLECTIONS[kind].one}:1`,
+      before: DATA_PROTECTION_REQUESTS.replaceHardware.before,
+    };
   if (how === 'list') return { path };
   const { items } = await lab.json<{ items: { id: string }[] }>(`GET ${path}?limit=1`);
   return { path: `${path}/${items[0]!.id}` };

@@ -136,7 +136,7 @@ const SAMPLES = readdirSync('public/datacenters')
   .map((file) => file.replace('.json', ''))
   .filter((name) => name !== 'bare-hosts');
 
-describe.each(eachNth(6, SAMPLES))('given two random faults in %s', (name) => {
+describe.each(eachNth(7, SAMPLES))('given two random faults in %s', (name) => {
   const drawn = (property: string) => {
     const [scenario, dice] = [sample(name), diceOf(`${property} ${name}`)];
     const engine = createEngine(scenario);

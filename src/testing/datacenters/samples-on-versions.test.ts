@@ -21,6 +21,7 @@ const LACKED_BY_2008: Record<string, RegExp> = {
   'r2-shared-volumes.json': /"checkHeartbeat" of \S+\. .* does not have this setting/,
   'replica.json': /Cluster Shared Volume, which needs/,
   'three-nodes.json': /virtual processors of \S+\. The value is 8, but .* at most 4/,
+  'wholesaler.json': /virtual processors of SQL/,
   'windows-server-2016.json': /Storage Spaces Direct needs Windows Server 2016/,
 };
 

@@ -50,7 +50,8 @@ export const recoveryEntriesOf = (id: string, tables: Tables): RecoveryEntry[] |
     if (activeDisastersIn({ tables }).some(({ attack }) => attack?.containedAt === null))
       return nextRecoveryEntries(tables);
     const args = { vms: [vm.id] };
-    return vm.loss.rebuild
+    // A card cannot find out whether a machine of ESX has a backup, so that is left to the recovery plan.
+    return vm.loss.rebuild || vm.esx
       ? []
       : [entry('restoreMachines', args), ...(appHoldsWork(vm.app) ? [] : [entry('installAnew', args)])];
   }

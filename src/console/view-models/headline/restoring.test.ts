@@ -11,7 +11,13 @@ const CASE = new URL('../../../../scenarios/a-lost-lun-is-restored/case.json', i
 const file = JSON.parse(readFileSync(CASE, 'utf8')) as object;
 
 it('given a lost LUN, when its virtual machine is restored, then the headline shows the copy, and then the loss', () => {
-  const lab = openDatacenter('two-node', { guestClusters: [], ...file, orders: [], expect: [] });
+  const lab = openDatacenter('two-node', {
+    guestClusters: [],
+    backupStores: [],
+    ...file,
+    orders: [],
+    expect: [],
+  });
   lab.inject({ kind: 'lunLost', lun: 'lun:1' });
   lab.after(10 * MINUTE);
   lab.engine.order('restoreVm', { vm: 'vm:1', lun: null, newLunMB: null });

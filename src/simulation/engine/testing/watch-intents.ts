@@ -122,6 +122,8 @@ export const watchIntents = (world: World): Intents => {
         // Starting a group also starts the groups that it needs. A restore job ends with a start.
         if (
           kind === 'vmStartedForSet' ||
+          kind === 'vmInstalled' ||
+          kind === 'vmCopiedBack' ||
           (kind === 'backupRestored' && !events.some((it) => it.kind === 'faultHealed'))
         )
           for (const asked of [stopped, waiting]) asked.delete(ids.vm!);

@@ -88,6 +88,13 @@ const saidBy = ({ state, figure, note }: RiskTileData, cell: CaseCell): string |
   return cell.failover ? `${figure}: ${note} (${cell.failover.workLostMs} ms)` : `${figure} ${note}`;
 };
 
+const LOST_WORK = /(?:, loses work)? \((\d+) ms\)$/;
+
+/** For a disaster, a tile gives the loss just before the next copy, which is at least that of any play (R-2112). */
+const isWorstOf = (said: string, played: string): boolean =>
+  said.replace(LOST_WORK, '') === played.replace(LOST_WORK, '') &&
+  Number(LOST_WORK.exec(said)?.[1]) >= Number(LOST_WORK.exec(played)?.[1]);
+
 export const untrueTiles = (history: History): string[] => {
   const job = jobOf(history, false);
   const analysis = analyze(job);
@@ -108,6 +115,7 @@ export const untrueTiles = (history: History): string[] => {
     // A tile omits machines that go down even without the failure, as when a LUN fills up.
     const isTrue =
       [played, `${played} on Hyper-V`].includes(said) ||
+      (cell.recovery !== undefined && isWorstOf(said, played)) ||
       (tile.state === 'unsure' && played.startsWith(said)) ||
       watched(cell.steps.filter(({ at }) => at < cell.failsAt)) !== 'No outage';
     return isTrue

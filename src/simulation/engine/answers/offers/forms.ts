@@ -83,7 +83,10 @@ export const FORMS: { [N in FormAction]: Form<N> } = {
     },
   },
   createTemplate: { args: (_, vm) => ({ vm, name: NEW }) },
-  restoreVm: { args: (_, vm) => ({ vm, lun: null, newLunMB: null }), only: ['no-backup'] },
+  restoreVm: {
+    args: (_, vm) => ({ vm, lun: null, newLunMB: null }),
+    only: ['no-backup', 'no-surviving-backup', 'rebuild-ordered'],
+  },
   createGuestCluster: {
     args: (_, vm) => ({ name: NEW, kind: 'file-server', members: [vm], lun: null, keepApart: false }),
     only: [],

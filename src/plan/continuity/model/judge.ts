@@ -38,7 +38,7 @@ export const allowedFor = (
 const exceeds = (ms: SimMs | null, allowedMs: SimMs | null): boolean =>
   allowedMs !== null && (ms ?? Infinity) > allowedMs;
 
-export const missesOf = (result: Allowed, allowed: Allowed): Cell['misses'] => ({
+const missesOf = (result: Allowed, allowed: Allowed): Cell['misses'] => ({
   downtime: exceeds(result.downtimeMs, allowed.downtimeMs),
   lostWork: exceeds(result.lostWorkMs, allowed.lostWorkMs),
 });

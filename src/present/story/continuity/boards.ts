@@ -19,7 +19,7 @@ const labeled = (name: string, otherwise: string) =>
   name.length <= MAX_LABEL ? { label: name } : { label: otherwise, detail: name };
 
 /** Gives the time until back, or the lost work if only that misses its target. A room takes "~" for a minus. */
-export const spokenCell = ({ services }: Continuity, cell: Cell): string => {
+const spokenCell = ({ services }: Continuity, cell: Cell): string => {
   const { time, loss } = cellText(
     cell,
     services.find(({ name }) => name === cell.service)!,

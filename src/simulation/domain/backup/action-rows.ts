@@ -7,7 +7,7 @@ import { PROTECTION_LABELS, STORE_LIMITS } from './stores.ts';
 const MAX_TIME_MS = 1e13;
 const MAX_MACHINES = 50_000;
 
-export const STORE_SETTINGS = {
+const STORE_SETTINGS = {
   site: id('site', { description: 'The site in which it stands, or in which its offline media are kept' }),
   outside: flag({ title: 'Outside all sites' }),
   protection: labeled(PROTECTION_LABELS, {

@@ -142,7 +142,7 @@ export type PlayedDisaster = { outcome: DisasterOutcome; world: World };
  * Strikes with a disaster or a host's power loss at the present time of `before`, which is only read. The returned world
  * is the copy at the end of the play.
  */
-export function* playDisasterInSlices(
+function* playDisasterInSlices(
   before: World,
   fault: Fault,
   { chance }: DisasterOptions = {},

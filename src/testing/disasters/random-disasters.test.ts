@@ -28,7 +28,8 @@ const caseOf = (seed: string) => {
   const drawn =
     dice.below(2) === 0 ? dice.pick(SAMPLES) : randomScenario(seed, dice.pick(['small', 'pool', 'replica']));
   // Manual backups belong to whichever store is the first, so one more store would move them.
-  const vms = drawn.vms.map(({ backupAgeHours: _, ...vm }) => vm);
+  const vms = structuredClone(drawn.vms);
+  for (const vm of vms) delete vm.backupAgeHours;
   const [sites, names] = [drawn.sites ?? [], vms].map((all) => all.map(({ name }) => name));
   const [extra, ...stores] = Array.from({ length: 1 + dice.below(4) }, (_, i) =>
     anyStore(dice, `S${i}`, sites, names),

@@ -43,7 +43,7 @@ const untrueOutcome = (engine: Engine, { from, to, outcome, ending, returnsAt }:
   // The job of a migration keeps its incident open while the manager refreshes its data.
   copy.runUntil(Math.max(engine.world.now, to + 10 * SECOND));
   const { incident } = answer(copy, 'businessImpact', {});
-  if (outcome === 'waitsForYou' || outcome === 'someStayDown')
+  if (['waitsForYou', 'someStayDown'].includes(outcome))
     return judge(outcome, incident?.to === null, incident);
   // The film of a recovery lasts until its last job ends, which can be long after its ending.
   const end = engine.world.nextId.recovery && ending ? ending.at : to;

@@ -69,7 +69,10 @@ const beginNext = (ctx: Ctx, job: QueueJob, room: Room): void => {
     if (isRestore) break;
   }
   if (begun.size === 0) return;
-  ctx.edit('jobs', job.id).queue!.waiting = waiting.filter((id) => !begun.has(id));
+  const isFirst = begun.size === 1 && begun.has(waiting[0]);
+  ctx.edit('jobs', job.id).queue!.waiting = isFirst
+    ? waiting.slice(1)
+    : waiting.filter((id) => !begun.has(id));
   if (!isOfDirectory(job) && job.steps[0].state === 'running') completeStep(ctx, job.id, job.because);
 };
 

@@ -55,7 +55,9 @@ export class Room {
   readonly #world: ReadWorld;
   readonly #promised = new Map<HostId, number>();
   readonly #offers = new Map<HostId, Offer>();
+  readonly #free = new Map<HostId, number>();
   #hosts: HostId[] | undefined;
+  #hasHosts: boolean | undefined;
 
   constructor(world: ReadWorld, jobs: readonly QueueJob[]) {
     this.#world = world;
@@ -73,10 +75,15 @@ export class Room {
     const world = this.#world;
     const fits = (host: HostId) => this.#freeOn(host) >= memoryFor(vm) && isReached(host);
     const isOutside = isLockedOut(world, vm);
+    // Every host that boots makes all waiting machines look again, long before its cluster has formed.
+    this.#hasHosts ??= allOf(world.hosts).some(
+      ({ id, power, node }) => power.kind === 'on' && (!node || joinsClusterOn(world, id)),
+    );
+    if (!this.#hasHosts && !isOutside && vm.group !== null) return null;
     if (isOutside || lacksHome(world, vm)) return this.#elsewhere(vm, fits, isOutside);
+    // Asked first, because the refusal for a stopped cluster diagnoses it, which is slow.
+    if (vm.group !== null && world.clusters[world.groups[vm.group].cluster].component === null) return null;
     const isAble = (host: HostId) =>
-      // Asked first, because the refusal for a stopped cluster diagnoses it, which is slow.
-      (vm.group === null || joinsClusterOn(world, host)) &&
       fits(host) &&
       checkHostInService(world, vm, host, vm.group !== null) === null &&
       (vm.group === null || isEligible(world, vm.group, world.hosts[host].node!)) &&
@@ -90,7 +97,10 @@ export class Room {
   }
 
   #freeOn(host: HostId): number {
-    return freeMemoryMB({ world: this.#world }, host) - (this.#promised.get(host) ?? 0);
+    return (
+      cachedIn(this.#free, host, () => freeMemoryMB({ world: this.#world }, host)) -
+      (this.#promised.get(host) ?? 0)
+    );
   }
 
   #emptiestFirst(hosts: readonly HostId[]): HostId[] {

@@ -78,12 +78,12 @@ it('given targets, a quote and an applied change, when the import gets other ans
   await tab.link.send('configureMoney', { renewalQuote: 9_000 });
   await tab.until(changes.apply(moreIn('North')));
   const summary = async () => {
-    const { scenario, past } = await tab.saved();
+    const scenario = await tab.files.setup();
     const { answers } = (await keptIn(tab))!.choices;
     const isAnswered = scenario.assumptions!.some((it) => it.topic === 'switches' && it.answered);
-    return [scenario.hosts.length, past.actions.map(({ name }) => name), answers, isAnswered];
+    return [scenario.hosts.length, scenario.targets, scenario.money?.renewalQuote, answers, isAnswered];
   };
-  const work = [5, ['setTargets', 'configureMoney']];
+  const work = [5, PRESETS.standard.targets, 9_000];
   await reimport(tab, inputOf({ answers: { switches: 'one' } }));
   await tab.until(changes.answer({ switches: 'two' }));
   const imports = createFileStore('failover-lab imports /');

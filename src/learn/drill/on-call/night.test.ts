@@ -119,7 +119,9 @@ describe('given nights in the three nodes', () => {
   });
 
   it('when they are drawn, then they are the drills that saved results name', () => {
-    expect([1, 7, 17].map((n) => nightIn(datacenter, n).identity)).toEqual([
+    // A result brings its datacenter along. These were saved before the sample had a backup store.
+    const { backupStores: _, ...asSaved } = datacenter;
+    expect([1, 7, 17].map((n) => nightIn(asSaved, n).identity)).toEqual([
       '1a6bbab7f824949b',
       '1782d7853952ae0c',
       'e40e1eb4ae1f3378',

@@ -34,8 +34,8 @@ export const disastersIn = (world: World, subject: DraftSubject | undefined): Dr
   return {
     site: site?.name ?? null,
     machines: burnt.machines.length,
-    withoutCopy: burnt.machines.filter(({ by, lostWorkMs }) => by === 'reinstall' || lostWorkMs === null)
-      .length,
+    lost: burnt.machines.filter(({ lostWorkMs }) => lostWorkMs === null).length,
+    reinstalled: burnt.machines.filter(({ by }) => by === 'reinstall').length,
     service: fire && attack ? { name: fire.name, fire, attack } : null,
   };
 };

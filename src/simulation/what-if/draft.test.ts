@@ -5,9 +5,9 @@ import { forecastOfDraft } from './draft.ts';
 
 const TEXT = readFileSync('public/datacenters/wholesaler.json', 'utf8');
 
-it('given four replicas and backups in the server room, when a fire is forecast, then ten machines have no copy', () => {
+it('given four replicas and backups in the server room, when a fire is forecast, then six machines are lost, and four reinstalled', () => {
   const { disasters } = forecastOfDraft(TEXT, { withDisasters: true });
-  expect(disasters).toEqual({ site: 'Server room', machines: 14, withoutCopy: 10, service: null });
+  expect(disasters).toEqual({ site: 'Server room', machines: 14, lost: 6, reinstalled: 4, service: null });
 });
 
 it('given a service with replicas, when it is the subject, then it survives its host and a fire, but no attack', () => {

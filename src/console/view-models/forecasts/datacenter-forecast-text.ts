@@ -65,12 +65,14 @@ const impactText = ({ downtimeMs, lostWorkMs }: DisasterImpact): string => {
   return downtimeMs === 0 ? 'keeps working' : `is back after about ${approximateTimeText(downtimeMs)}`;
 };
 
-const disastersText = ({ site, machines, withoutCopy, service }: DraftDisasters): string => {
+const disastersText = ({ site, machines, lost, reinstalled, service }: DraftDisasters): string => {
   const fire = `After a fire${site === null ? '' : ` in ${site}`}`;
   if (service)
     return `${fire}, ${service.name} ${impactText(service.fire)}. After ransomware, it ${impactText(service.attack)}.`;
-  if (withoutCopy === 0) return `${fire}, every machine can come back.`;
-  return `${fire}, ${withoutCopy} of ${counted(machines, 'machine')} ${withoutCopy === 1 ? 'has' : 'have'} no copy left.`;
+  if (lost === 0)
+    return `${fire}, ${reinstalled > 0 ? `${counted(reinstalled, 'machine')} must be reinstalled` : 'every machine has a copy left'}.`;
+  const rest = reinstalled > 0 ? `, and ${reinstalled} more must be reinstalled` : '';
+  return `${fire}, ${lost} of ${counted(machines, 'machine')} ${lost === 1 ? 'has' : 'have'} no way back${rest}.`;
 };
 
 /** The figure *Cluster can lose* of the Overview. */

@@ -12,7 +12,9 @@ export type DraftSubject = { kind: 'vm' | 'host' | 'service' | 'array' | 'site' 
 export type DraftDisasters = {
   site: string | null;
   machines: number;
-  withoutCopy: number;
+  /** The machines of which no copy survives: those whose work is lost with them, and those that hold none. */
+  lost: number;
+  reinstalled: number;
   /** For a service that is the subject. */
   service: { name: string; fire: DisasterImpact; attack: DisasterImpact } | null;
 };

@@ -1,5 +1,6 @@
 /** Backup stores in Protection: one row for each. */
 import {
+  DATE_PATTERN,
   DEFAULT_STORE,
   MAX_STORES,
   PROTECTION_LABELS,
@@ -90,6 +91,19 @@ const scheduleField = (store: ScenarioStore): Field => {
   };
 };
 
+/** Takes the year first, because 03/04 is March in one country and April in another. */
+const testedField = (store: ScenarioStore): Field => ({
+  text: store.lastTested ?? 'Never',
+  write: (text) => {
+    if (/^(never|)$/i.test(text)) return void delete store.lastTested;
+    const date = text.replace(/^(\d\d)\.(\d\d)\.(\d{4})$/, '$3-$2-$1');
+    if (!DATE_PATTERN.test(date) || new Date(date).toJSON()?.slice(0, 10) !== date)
+      return { reason: 'This is not a date.', next: 'Enter one such as 2026-03-31, or Never.' };
+    store.lastTested = date;
+    return void delete store.assumed;
+  },
+});
+
 const coverOf = (store: ScenarioStore, { scenario }: Workspace): ProtectionRow['cover'] => {
   let names: Set<string> | undefined;
   const has = ({ name }: ScenarioVm) => !store.machines || (names ??= new Set(store.machines)).has(name);
@@ -158,6 +172,7 @@ const rowFor = (workspace: Workspace, store: ScenarioStore): ProtectionRow => {
       rate: own(() =>
         numberField(store.restoreMBs ?? DEFAULT_STORE.restoreMBs, RATE, (it) => void (store.restoreMBs = it)),
       ),
+      tested: () => testedField(store),
     },
     cover: coverOf(store, workspace),
     remove: () => {

@@ -8,7 +8,7 @@ import { ARRAY_COPIES } from './array-copies.ts';
 import { REPLICAS } from './replicas.ts';
 import { BACKUPS } from './backups.ts';
 
-type FieldId = 'name' | 'place' | 'schedule' | 'keep' | 'guard' | 'rate';
+type FieldId = 'name' | 'place' | 'schedule' | 'keep' | 'guard' | 'rate' | 'tested';
 
 export type ProtectionRow = {
   kind: ProtectionKind;
@@ -60,12 +60,13 @@ const machines: Column<ProtectionRow> = {
 };
 
 const COLUMNS = [
-  column('name', 'Copy', 'name', 170),
-  column('place', 'Place', 'choice', 120),
-  column('schedule', 'Schedule', 'text', 130),
-  column('keep', 'Points kept', 'number', 64),
-  column('guard', 'Offline or locked', 'choice', 90),
+  column('name', 'Copy', 'name', 140),
+  column('place', 'Place', 'choice', 110),
+  column('schedule', 'Schedule', 'text', 116),
+  column('keep', 'Points kept', 'number', 58),
+  column('guard', 'Offline or locked', 'choice', 78),
   { ...column('rate', 'Restore, MB/s', 'number', 70), isRare: true },
+  { ...column('tested', 'Last restore test', 'text', 96), hint: 'A date, such as 2026-03-31.' },
   machines,
 ];
 

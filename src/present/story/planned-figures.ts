@@ -24,7 +24,7 @@ import {
   type Scope,
 } from './figures.ts';
 import { storyPartOf } from './parts.ts';
-import { rebuildMsIn, rebuildOf } from './rebuild.ts';
+import { rebuildMsIn, rebuildOf, withBackup } from './rebuild.ts';
 import type { Take } from './take.ts';
 import { liveMigrationMs } from './today.ts';
 
@@ -63,7 +63,11 @@ export const planOfPart = (
   const { world } = take.engine;
   const [last, key] = [lastPlans.get(world), keyOf(take, side?.hosts)];
   if (last?.key === key && last.label === side?.label) return last.plan;
-  const plan = planIn(world, side && { ...nameOfSide(side.label), hosts: hostsOfSide(world, side) }, only);
+  const plan = planIn(
+    withBackup(take.engine),
+    side && { ...nameOfSide(side.label), hosts: hostsOfSide(world, side) },
+    only,
+  );
   lastPlans.set(world, { key, label: side?.label, plan });
   return plan;
 };

@@ -6,7 +6,8 @@ import { ASSUMED_STORE } from '../../simulation/domain/backup/stores.ts';
 import type { Fault } from '../../simulation/domain/faults.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
 import type { SimMs } from '../../simulation/domain/units.ts';
-import { createEngine } from '../../simulation/engine/engine.ts';
+import { createEngine, fork, type Engine } from '../../simulation/engine/engine.ts';
+import type { World } from '../../simulation/engine/kernel/world.ts';
 import { cachedIn } from '../../lib/cached-in.ts';
 
 const played = (scenario: Scenario): DisasterRecovery => {
@@ -31,6 +32,14 @@ export const rebuildOf = (scenario: Scenario): DisasterRecovery =>
       ? own
       : played({ ...alone, backupStores: [ASSUMED_STORE] });
   });
+
+/** Returns the datacenter for a story's averages. They presume a backup too, or a fire would have no price. */
+export const withBackup = (engine: Engine): World => {
+  if (Object.keys(engine.world.stores).length > 0) return engine.world;
+  const other = fork(engine);
+  other.order('addBackupStore', ASSUMED_STORE);
+  return other.world;
+};
 
 /** The time from the fire until the last machine is restored. */
 export const rebuildMsIn = (scenario: Scenario): SimMs => worstOfRecovery(rebuildOf(scenario)).downtimeMs;

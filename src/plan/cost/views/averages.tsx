@@ -51,7 +51,7 @@ function Balance({ pair, plan }: { pair: Pair; plan: CostPlan & PlanText }) {
       ? [
           row('Loss from ordinary failures', (design) => amount(design.meanYear - ofDisasters(design))),
           row('Loss from rare disasters', (design) =>
-            lacksCopy(design) ? 'No way back' : amount(ofDisasters(design)),
+            lacksCopy(design) ? 'No copy, no price' : amount(ofDisasters(design)),
           ),
           row('Loss from patching', ({ restarts }) => amount(restarts / plan.years)),
         ]

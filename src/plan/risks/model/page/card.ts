@@ -17,6 +17,7 @@ import { evidenceText, evidenceFixText } from '../evidence-text.ts';
 import { overloadOf } from '../margin.ts';
 import { appliesToCluster, decidingIn, originText } from '../origins.ts';
 import { questionsOf, type OpenQuestion } from '../../../inventory-facts/model/in-risks.ts';
+import { recoveryText } from '../recovery.ts';
 import { fixScriptOf } from '../script.ts';
 import { lostDisksText, caseCellText, caseDowntimeText, lostWorkText } from '../text.ts';
 import { fixFor } from '../risk-text.ts';
@@ -132,7 +133,9 @@ const effectOf = (analysis: Analysis, row: RiskRow, risk: RiskSummary): RiskCard
   const [cell, { state, point, others }] = [risk.cell!, risk];
   const staying = cell.machines.filter(staysDown);
   const elsewhere = staying.filter(({ name }) => !row.machines.has(name)).length;
-  const reason = reasonText(point?.reasons ?? cell.reasons);
+  const reason = cell.recovery?.lacksStore
+    ? recoveryText(cell.recovery)
+    : reasonText(point?.reasons ?? cell.reasons);
   return part(
     titleOf(analysis.cases[risk.place!]),
     sentences(

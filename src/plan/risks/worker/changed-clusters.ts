@@ -4,6 +4,9 @@ import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import type { AppliedChange, Fix } from '../../../simulation/domain/replay/applied-change.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 
+export const idleHostsOf = (hosts: Scenario['hosts']): string[] =>
+  hosts.flatMap(({ name, power, paused }) => (paused || power === 'off' ? name : []));
+
 /** A change that cannot be traced to one cluster, such as one to a switch or a renamed machine, counts for all. */
 export const changedClustersIn = (
   { clusters, hosts, vms }: World,
@@ -25,9 +28,7 @@ export const changedClustersIn = (
     const { cluster } = fix.kind === 'mend' ? fix.evidence : fix;
     return cluster === undefined ? all : [cluster];
   };
-  const idle = new Set(
-    designed.flatMap(({ name, power, paused }) => (paused || power === 'off' ? name : [])),
-  );
+  const idle = new Set([...idleHostsOf(designed), ...applied.flatMap(({ resumed = [] }) => resumed)]);
   const broken = [
     ...Object.values(hosts).flatMap(({ name, cluster }) =>
       cluster && idle.has(name) ? clusters[cluster].name : [],

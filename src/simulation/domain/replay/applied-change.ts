@@ -18,8 +18,11 @@ export type Fix =
  */
 export type FixCandidate = { repairs: boolean; changes: Change[]; fixes?: Fix[] };
 
-/** A fix candidate that was applied to a datacenter. `edited`: the datacenter file was changed by hand instead. */
-export type AppliedChange = FixCandidate & { edited?: true };
+/**
+ * A fix candidate that was applied to a datacenter. `edited`: the datacenter file was changed by hand instead. `resumed`:
+ * the hosts that its repairs put into service, which the file then no longer shows.
+ */
+export type AppliedChange = FixCandidate & { edited?: true; resumed?: string[] };
 
 /** Whether an applied change departs from the real cluster, which a mere answer does not. */
 export const isTried = ({ repairs, changes, fixes = [], edited }: AppliedChange): boolean =>

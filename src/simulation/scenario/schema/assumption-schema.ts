@@ -86,6 +86,9 @@ const appliedChange = z.strictObject({
   changes: listSchema(change, LIMITS.evidence).default([]),
   fixes: listSchema(fix, LIMITS.evidence).exactOptional(),
   edited: z.literal(true).exactOptional().meta({ description: 'The file was changed by hand' }),
+  resumed: listSchema(name, LIMITS.hosts)
+    .exactOptional()
+    .meta({ description: 'The hosts that the repairs put into service' }),
 });
 
 export const applied = listSchema(appliedChange, LIMITS.evidence).meta({

@@ -11,6 +11,7 @@ import { hardwareOf, withRetired } from '../../../../simulation/domain/targets/o
 import { targetsIn } from '../../../../simulation/engine/business/figures/targets.ts';
 import type { World } from '../../../../simulation/engine/kernel/world.ts';
 import { setupOf } from '../../../../simulation/replay/setup/setup-of.ts';
+import { idleHostsOf } from '../changed-clusters.ts';
 import { isUntouched, startOf, type OpenedDatacenter } from '../setup.ts';
 import { Variants } from '../variants.ts';
 
@@ -26,7 +27,9 @@ export const appliedWorld = (
   const isFirstPurchase = !setup.ownedHardware && isTried(fixCandidate) && targetsIn(world).alreadyOwned;
   const had = isFirstPurchase ? hardwareOf(setup) : setup.ownedHardware;
   const owned = had && { ownedHardware: withRetired(had, setup, changed) };
-  return { scenario: { ...changed, applied: [...(setup.applied ?? []), fixCandidate], ...owned }, world };
+  const resumed = fixCandidate.repairs ? idleHostsOf(setup.hosts) : [];
+  const applied = [...(setup.applied ?? []), { ...fixCandidate, ...(resumed.length > 0 && { resumed }) }];
+  return { scenario: { ...changed, applied, ...owned }, world };
 };
 
 const EDITED: AppliedChange = { repairs: false, changes: [], edited: true };

@@ -100,6 +100,9 @@ describe('requests', () => {
     'POST /save-note': { path: `${VM}/save-note`, before: [`POST ${VM}/note`, NOTE] },
     'GET /guest': { path: `${VM}/guest` },
     'POST /cost/targets': { body: { hostMinutes: 15 } },
+    'POST /continuity/runbook': {
+      body: JSON.parse(shown(/"runbook": (\{[^`]*\})\s*\}\n```/g)[0][0]) as object,
+    },
     'GET /transport': {
       before: ['PUT /transport', { kind: 'pace', legs: [{ to: 400_000, speed: 4.6 }] }],
       fields: ['filmSpeed'],

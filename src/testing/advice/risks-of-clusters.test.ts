@@ -48,8 +48,9 @@ it('given all machines on their replicas and the first site restored, then Risks
   expect(pages[0]).toMatchObject({ sentence: 'No virtual machine is available on CLUSTER-A.' });
   expect(pages[0].detail).not.toContain('No failure');
   expect(new Set(pages[0].tiles.map(({ figure }) => figure))).toEqual(new Set(['No machines']));
-  // Its site and its array.
-  expect(labels).toEqual(['No machines', expect.stringMatching(/^2\sweak points$/)]);
+  // Its array. If its site is destroyed, the recovery plan goes back to the former primaries in the first site.
+  expect(labels).toEqual(['No machines', expect.stringMatching(/^1\sweak point$/)]);
+  expect(pages[1].risks.find(({ kind }) => kind === 'site')!.cell!.failover).toMatchObject({ machines: 5 });
 });
 
 it.each([

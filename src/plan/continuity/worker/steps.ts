@@ -68,7 +68,8 @@ const assumptionFor = (world: World, { kind, store }: Return): Assumption | null
   if (kind === 'install') return assumptionOf(world, 'installHours');
   if (kind !== 'restore' || store === null) return null;
   const { name, restoreMBs } = world.stores[store];
-  const gigabytes = (restoreMBs * HOUR) / SECOND / 1_000;
+  // In the GB of Setup's disks, so that a reader can check a time by dividing.
+  const gigabytes = (restoreMBs * 1e6 * (HOUR / SECOND)) / 2 ** 30;
   return { label: `${name} restores without errors, at`, value: `${formatCount(gigabytes)} GB an hour` };
 };
 

@@ -8,13 +8,8 @@ import type { SimMs } from '../../../simulation/domain/units.ts';
 const savedShare = (isMissed: boolean, before: SimMs | null, after: SimMs | null): number =>
   isMissed && after !== null ? 1 - after / (before ?? Infinity) : 0;
 
-/**
- * `gain` completes the sentence that `effect` begins. It tells of downtime or of lost work, whichever gains more. A newer
- * copy can be slower to restore, which it then says too.
- */
-export const gainOf = ({ before, after }: Purchase['changes'][number]): { effect: string; gain: string } => {
-  const subject = `After ${FAILURE_PHRASES[after.failure]}, ${after.service}`;
-  const [was, is] = [before, after].map((cell) => downtimeText(cell, 'about '));
+/** Whether a change saves more of the downtime than of the lost work. */
+export const gainsDowntime = ({ before, after }: Purchase['changes'][number]): boolean => {
   const ofDowntime = savedShare(
     before.misses.downtime || before.downtimeMs === null,
     before.downtimeMs,
@@ -25,7 +20,17 @@ export const gainOf = ({ before, after }: Purchase['changes'][number]): { effect
     before.lostWorkMs,
     after.lostWorkMs,
   );
-  const isOfDowntime = was !== is && ofDowntime > 0 && ofDowntime >= ofLostWork;
+  return downtimeText(before) !== downtimeText(after) && ofDowntime > 0 && ofDowntime >= ofLostWork;
+};
+
+/**
+ * `gain` completes the sentence that `effect` begins. It tells of downtime or of lost work, whichever gains more. A newer
+ * copy can be slower to restore, which it then says too.
+ */
+export const gainOf = ({ before, after }: Purchase['changes'][number]): { effect: string; gain: string } => {
+  const subject = `After ${FAILURE_PHRASES[after.failure]}, ${after.service}`;
+  const [was, is] = [before, after].map((cell) => downtimeText(cell, 'about '));
+  const isOfDowntime = gainsDowntime({ before, after });
   if (isOfDowntime && after.downtimeMs === 0) return { effect: subject, gain: 'keeps running' };
   if (isOfDowntime) return { effect: `${subject} is back in`, gain: `${is} instead of ${was}` };
   const [lostBefore, lostAfter] = [before, after].map(({ lostWorkMs }) =>

@@ -1,4 +1,5 @@
 /** The boards of the talk about continuity, in the words of its table. */
+import { gainsDowntime } from '../../../plan/continuity/model/purchase-text.ts';
 import { formatCount, formatQuantity } from '../../../lib/format/format.ts';
 import { capitalized } from '../../../plan/continuity/model/cause.ts';
 import { columnsIn, isMiss } from '../../../plan/continuity/model/judge.ts';
@@ -18,14 +19,16 @@ const MAX_LABEL = 40;
 const labeled = (name: string, otherwise: string) =>
   name.length <= MAX_LABEL ? { label: name } : { label: otherwise, detail: name };
 
-/** Gives the time until back, or the lost work if only that misses its target. A room takes "~" for a minus. */
-const spokenCell = ({ services }: Continuity, cell: Cell): string => {
+const missesOnlyLoss = ({ verdict, misses, downtimeMs }: Cell): boolean =>
+  verdict === 'missed' && !misses.downtime && downtimeMs !== null;
+
+/** Gives either the time until back or the lost work. A room takes "~" for a minus. */
+const spokenCell = ({ services }: Continuity, cell: Cell, isOfLoss = missesOnlyLoss(cell)): string => {
   const { time, loss } = cellText(
     cell,
     services.find(({ name }) => name === cell.service)!,
   );
-  const isOnlyLoss = cell.verdict === 'missed' && !cell.misses.downtime && cell.downtimeMs !== null;
-  const said = isOnlyLoss && loss ? loss : time.startsWith('~') ? downtimeText(cell, '') : time;
+  const said = isOfLoss ? (loss ?? 'loses nothing') : time.startsWith('~') ? downtimeText(cell, '') : time;
   return `${isMiss(cell) ? '✗ ' : ''}${said}`;
 };
 
@@ -61,7 +64,10 @@ export const purchaseBoard = (table: Continuity, { title, price, perYear, change
     columns: ['Failure', 'Today', 'With it'],
     rows: changes.slice(0, MAX_CHANGES).map(({ before, after }) => ({
       ...labeled(before.service, 'Service'),
-      values: [columnTitle(before.failure), spokenCell(table, before), spokenCell(table, after)],
+      values: [
+        columnTitle(before.failure),
+        ...[before, after].map((cell) => spokenCell(table, cell, !gainsDowntime({ before, after }))),
+      ],
     })),
     note: `${more > 0 ? `Also changed: ${formatQuantity(more, 'other result')}. ` : ''}✗ falls short. The price is an estimate: get a quote.`,
   };

@@ -1,3 +1,5 @@
+import { checked } from '../../../testing/datacenters/own-company.ts';
+import { toFile } from '../../../simulation/scenario/to-file.ts';
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { playIn } from '../../../plan/continuity/model/cause.ts';
@@ -101,10 +103,28 @@ describe('the wholesaler', () => {
         "Recovery: After ransomware, no service comes back.",
         "Purchase: First, we would buy an immutable cloud backup.",
         "Same disaster: Every service is back within about 5 days 4 h.",
-        "After the purchase: With it, all have a copy, but 7 of 12 miss their target.",
+        "After the purchase: With it, copies survive, but 7 of 12 results fall short.",
         "Assumptions: Only a real test can confirm these times.",
       ]
     `);
+  }, 120_000);
+
+  it('given a weekly backup, when the purchase only saves work, then its board and the replay show that', () => {
+    const weekly = { name: 'Tape', outside: true, protection: 'offline', everyHours: 168 };
+    const services = WHOLESALER.services!.map((it) => ({
+      ...it,
+      downtimeMinutes: undefined,
+      lostWorkMinutes: 2_880,
+    }));
+    const setup = checked({ ...toFile({ ...WHOLESALER, services }), backupStores: [weekly] });
+    const { beats } = talkAbout(tableOf(setup), setup);
+    for (const { cells } of beats.get('Purchase')!.board!.rows) {
+      expect(cells[1].value).toMatch(/^✗ loses \d+\sdays/);
+      expect(cells[2].value).toMatch(/^loses \d+\s(min|h)$/);
+    }
+    const lostIn = (title: string) =>
+      beats.get(title)!.figures.find(({ label }) => label === 'of work lost')!.value;
+    expect(lostIn('Same disaster')).not.toBe(lostIn('Recovery'));
   }, 120_000);
 
   it('given owners and phone numbers, then the file of the talk has none of them', () => {

@@ -10,6 +10,7 @@ import {
   ATTACK_CAVEAT,
   columnTitle,
   downtimeText,
+  spanText,
   strikeTitle,
 } from '../../../plan/continuity/model/text.ts';
 import { STORY_FORMAT } from '../../../simulation/scenario/file-kind.ts';
@@ -33,7 +34,7 @@ const verdictText = (table: Continuity): string => {
   const share = (count: number) => `${formatCount(count)} of ${formatCount(cells.length)}`;
   if (lost > 0) return `${share(lost)} results ${lost === 1 ? 'has' : 'have'} no copy to restore`;
   if (missed > 0)
-    return `all have a copy, but ${share(missed)} ${missed === 1 ? 'misses its' : 'miss their'} target`;
+    return `copies survive, but ${share(missed)} results ${missed === 1 ? 'falls' : 'fall'} short`;
   return cells.some(({ verdict }) => verdict === 'met')
     ? 'no result misses its target'
     : 'a copy is always left';
@@ -59,20 +60,23 @@ const endingOf = (table: Continuity, strike: Strike): Pick<Beat, 'result' | 'fig
   const { headline, cause, steps, caveat, stranded } = runbookOf(table, strike);
   const cells = cellsOfPlay(table.services, playIn(table, strike));
   const back = cells.filter((cell) => !stranded.some(({ service }) => service === cell.service));
-  const last = back.toSorted((a, b) => b.downtimeMs! - a.downtimeMs!).at(0);
+  const [last] = back.toSorted((a, b) => b.downtimeMs! - a.downtimeMs!);
+  const { withoutCopy } = playIn(table, strike);
   const count = `${formatCount(back.length)} of ${formatCount(cells.length)}`;
+  const lostWorkMs = Math.max(0, ...back.map((cell) => cell.lostWorkMs ?? 0));
+  const time = stranded.length === 0 && last.downtimeMs !== 0 && downtimeText(last, 'about ');
   return {
     result: sentence(
       headline,
-      capitalized(headline.replace(/^After [^,]+, /, '')),
-      `${count} services come back.`,
+      time ? `Every service is back within ${time}.` : `${count} services come back.`,
     ),
+    // The figures are also shown while the disaster plays, so their labels must be true before its end.
     figures: fixed({
-      'services back': count,
-      [stranded.length > 0 ? 'for those' : 'for all']: last?.downtimeMs ? downtimeText(last, 'about ') : null,
+      'until all are back': time,
+      'will come back': stranded.length > 0 && count,
+      'of work lost': stranded.length === 0 && lostWorkMs > 0 && spanText(lostWorkMs),
       'without a copy':
-        playIn(table, strike).withoutCopy.length > 0 &&
-        formatQuantity(playIn(table, strike).withoutCopy.length, 'machine'),
+        stranded.length > 0 && withoutCopy.length > 0 && formatQuantity(withoutCopy.length, 'machine'),
     }),
     say: notes(headline, cause, caveat, ...steps.map(({ text }) => `${text}.`)),
   };

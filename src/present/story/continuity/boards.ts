@@ -57,6 +57,9 @@ export const resultsBoard = (table: Continuity): Board => {
 
 const MAX_CHANGES = 4;
 
+const gainsWork = (change: Purchase['changes'][number]): boolean =>
+  !gainsDowntime(change) && change.before.lostWorkMs !== change.after.lostWorkMs;
+
 export const purchaseBoard = (table: Continuity, { title, price, perYear, changes }: Purchase): Board => {
   const more = changes.length - MAX_CHANGES;
   return {
@@ -66,7 +69,7 @@ export const purchaseBoard = (table: Continuity, { title, price, perYear, change
       ...labeled(before.service, 'Service'),
       values: [
         columnTitle(before.failure),
-        ...[before, after].map((cell) => spokenCell(table, cell, !gainsDowntime({ before, after }))),
+        ...[before, after].map((cell) => spokenCell(table, cell, gainsWork({ before, after }))),
       ],
     })),
     note: `${more > 0 ? `Also changed: ${formatQuantity(more, 'other result')}. ` : ''}✗ falls short. The price is an estimate: get a quote.`,

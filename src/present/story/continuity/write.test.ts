@@ -118,13 +118,11 @@ describe('the wholesaler', () => {
     }));
     const setup = checked({ ...toFile({ ...WHOLESALER, services }), backupStores: [weekly] });
     const { beats } = talkAbout(tableOf(setup), setup);
-    for (const { cells } of beats.get('Purchase')!.board!.rows) {
-      expect(cells[1].value).toMatch(/^✗ loses \d+\sdays/);
-      expect(cells[2].value).toMatch(/^loses \d+\s(min|h)$/);
-    }
-    const lostIn = (title: string) =>
-      beats.get(title)!.figures.find(({ label }) => label === 'of work lost')!.value;
-    expect(lostIn('Same disaster')).not.toBe(lostIn('Recovery'));
+    const rows = beats.get('Purchase')!.board!.rows.map(({ cells }) => cells.map(({ value }) => value));
+    expect(rows[0].join(', ')).toMatch(/, ✗ loses \d+\sdays, loses \d+\s(min|h)$/);
+    expect(rows.filter(([, today, withIt]) => today === withIt)).toEqual([]);
+    expect(beats.get('Same disaster')!.result).not.toBe(beats.get('Recovery')!.result);
+    expect(beats.get('Recovery')!.figures).toContainEqual(expect.objectContaining({ label: 'of work lost' }));
   }, 120_000);
 
   it('given owners and phone numbers, then the file of the talk has none of them', () => {

@@ -3,9 +3,14 @@ import { formatCount, formatQuantity } from '../../../lib/format/format.ts';
 import { capitalized, playIn } from '../../../plan/continuity/model/cause.ts';
 import { headlineOf, paperLeadOf } from '../../../plan/continuity/model/headline.ts';
 import { cellsIn, cellsOfPlay } from '../../../plan/continuity/model/judge.ts';
-import { purchaseText } from '../../../plan/continuity/model/purchase-text.ts';
+import { gainOf, gainsDowntime, purchaseText } from '../../../plan/continuity/model/purchase-text.ts';
 import { runbookOf } from '../../../plan/continuity/model/runbook.ts';
-import type { Continuity, Purchase, Strike } from '../../../plan/continuity/model/table.ts';
+import {
+  isSameStrike,
+  type Continuity,
+  type Purchase,
+  type Strike,
+} from '../../../plan/continuity/model/table.ts';
 import {
   ATTACK_CAVEAT,
   columnTitle,
@@ -101,6 +106,21 @@ const disasterBeats = (table: Continuity, strike: Strike, staged: StagedStrike):
   ];
 };
 
+/** A purchase may help one service and leave the end of the recovery as it was. The result then names that service. */
+const endingWith = (table: Continuity, { columns, changes }: Purchase, strike: Strike) => {
+  const ending = endingOf({ ...table, columns }, strike);
+  const change = changes.find(({ before, after }) =>
+    [before, after].every((it) => isSameStrike(it.strike, strike)),
+  );
+  if (!change || ending.result !== endingOf(table, strike).result) return ending;
+  const { service, downtimeMs } = change.after;
+  const verb = gainsDowntime(change) ? (downtimeMs === 0 ? '' : 'is back in ') : 'loses ';
+  const texts = [`${service} ${verb}${gainOf(change).gain}.`, `It helps ${service}.`];
+  return texts.some(({ length }) => length <= MAX_SENTENCE)
+    ? { ...ending, result: sentence(...texts) }
+    : ending;
+};
+
 const purchaseBeats = (
   table: Continuity,
   purchase: Purchase,
@@ -122,7 +142,7 @@ const purchaseBeats = (
       datacenter: 'purchase.json',
       screen: struck(strike, 'Again, after the purchase.'),
       ...staged.whole,
-      ...endingOf(after, strike),
+      ...endingWith(table, purchase, strike),
     },
     resultsBeat('After the purchase', 'With it', after),
   ];

@@ -16,6 +16,7 @@ import {
   TARGET_ROWS,
   type TargetRow,
 } from '../../../simulation/domain/targets/targets.ts';
+import { formatQuantity } from '../../../lib/format/format.ts';
 
 /** `otherwise`: what it would cost not to accept the risk; empty if no design helps. */
 export type AcceptedRisk = { title: string; harm: string; otherwise: string };
@@ -69,7 +70,15 @@ export const acceptedRisks = (
 const attackRisks = ({ outcomes }: DesignColumn['design']) => {
   const attack = outcomes.site?.attack;
   if (!attack || attack.downtimeMs === 0) return [];
-  const isTimed = attack.downtimeMs !== null && !hasNoWayBack(attack);
+  // Most designs have this risk, and a longer sentence would push the reasons for the decision off the signed page.
+  if (hasNoWayBack(attack))
+    return [
+      {
+        title: 'Ransomware',
+        harm: `${formatQuantity(attack.machines, 'machine loses', 'machines lose')} everything.`,
+      },
+    ];
+  const isTimed = attack.downtimeMs !== null;
   const harm = isTimed ? `the servers alone are ${harmText(attack, 0, '')}` : harmText(attack, 0, '');
   return [{ title: 'Ransomware', harm }];
 };

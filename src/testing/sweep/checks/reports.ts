@@ -187,6 +187,7 @@ const hasDestroyedData = ({ vms, luns, arrays }: Case['world']): boolean =>
   Object.values(vms).some(
     (vm) =>
       isEncrypted(vm) ||
+      vm.loss !== undefined ||
       vm.luns.some((id) => arrays[luns[id].array].dataLost || luns[id].inPool?.state === 'lost'),
   );
 

@@ -23,15 +23,20 @@ test('given the wholesaler, when ransomware strikes, then nothing survives, unle
   await test.step('in a new branch with a cloud backup, one button plays the days', async () => {
     await button('Repeat with a cloud backup').click();
     await expect(survived).toContainText('Locked cloud survived');
-    await lab.pause();
     await lab.advance(MINUTE);
+    await lab.play();
     await button('Start the recovery…').click();
     await page
       .getByRole('dialog')
       .getByRole('button', { name: /^Start the recovery/ })
       .click();
-    await expect.poll(async () => 'filmSpeed' in (await lab.read<object>('/transport'))).toBe(true);
-    await lab.advance(110 * HOUR);
+    const isPaced = async () => 'filmSpeed' in (await lab.read<object>('/transport'));
+    await expect.poll(isPaced).toBe(true);
+    await page.reload();
+    await survived.waitFor();
+    await expect.poll(isPaced).toBe(true);
+    await lab.pause();
+    await lab.advance(110 * HOUR - (await lab.reproduction()).at);
     await expect(button(/^Backup store Locked cloud, Restoring FILE/)).toBeVisible();
     await lab.advance(30 * HOUR);
     await expect(band).toContainText(/Everyone works again after 5\sd 12\sh/);

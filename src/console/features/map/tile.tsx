@@ -74,7 +74,9 @@ function Row({ tile, texts }: { tile: TileRow; texts: RowTexts }) {
 }
 
 function Square({ tile, box }: TileProps) {
-  if (tile.look.tone !== 'ok') return box.h >= 20 && <Mark tile={tile} />;
+  // Without its word, a check mark would say that the machine is fine.
+  if (tile.look.tone !== 'ok')
+    return box.h >= 20 && <Mark tile={{ ...tile, look: { ...tile.look, mark: undefined } }} />;
   return box.h >= MIN_FOR_GLYPH && <AppGlyph app={tile.app} />;
 }
 

@@ -11,7 +11,7 @@ import { useFilm } from '../../api-hooks/film.ts';
 import type { Film } from '../../../simulation/domain/film/film.ts';
 import { paceOf, type PaceLeg } from '../../../simulation/domain/film/pace.ts';
 import { useDatacenter, useStableValue, useStore } from '../../store/hooks.tsx';
-import { film, type FilmStart } from '../../store/window/film.ts';
+import { film, resumeFilm, type FilmStart } from '../../store/window/film.ts';
 import { openDialogs } from '../../ui/layout/open-dialogs.ts';
 import type { ViewName } from '../../ui/layout/views.ts';
 
@@ -100,5 +100,11 @@ export function ConsoleFilm({ view }: { view: ViewName }) {
       }),
     [store],
   );
+  // A recovery lasts for days, so its film goes on after a reload.
+  const isOpen = useDatacenter(({ datacenter }) => datacenter !== null);
+  useEffect(() => {
+    const state = store.getState();
+    if (isOpen && state.tables.disasters.size > 0 && film.getState().mode === 'off') resumeFilm(state);
+  }, [isOpen, store]);
   return isOn && <Pacing view={view} />;
 }

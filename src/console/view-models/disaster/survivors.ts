@@ -42,10 +42,11 @@ const FATES: Record<CopyFate['fate'], (was: string) => string> = {
   deleted: (was) => `${was} encrypted, too`,
 };
 
-const lostByFailover = (vms: readonly VmId[], { at }: Disaster, { tables }: DatacenterState): number =>
-  vms
-    .flatMap((vm) => tables.vms.get(vm)?.replica?.lastFailover ?? [])
-    .reduce((most, it) => (it.at >= at ? Math.max(most, it.workLostMs) : most), 0);
+/** Reads the events, because the record of a replica forgets the failover with its failback. */
+const lostByFailover = (vms: readonly VmId[], { at }: Disaster, { events }: DatacenterState): number =>
+  events
+    .filter((it) => it.kind === 'replicaFailedOver' && it.at >= at && vms.includes(it.ids.vm!))
+    .reduce((most, { data }) => Math.max(most, Number(data?.workLostMs ?? 0)), 0);
 
 const rowOf = (
   { kind, store: id, fate, vms: all }: CopyFate,

@@ -42,7 +42,7 @@ export type TileAppearance = {
   /** The machine has no files, and so no host. It stands where it last ran. */
   isAway?: true;
   /** Takes the place of the error sign, which would make a surviving copy look failed. */
-  mark?: 'check' | 'refresh';
+  mark?: 'check' | 'refresh' | undefined;
   /** The backup store from which the machine is being restored. */
   store?: StoreId;
   /** How far good news has faded, from 0 to 1. */

@@ -2,7 +2,7 @@
 import { allOptional, flag, id, labeled, list, number, text, whole, type Actions } from '../actions/field.ts';
 import { newLunMB } from '../actions/storage.ts';
 import { KEPT_BACKUPS } from './backup.ts';
-import { PROTECTION_LABELS, STORE_LIMITS } from './stores.ts';
+import { DEFAULT_STORE, PROTECTION_LABELS, STORE_LIMITS } from './stores.ts';
 
 const MAX_TIME_MS = 1e13;
 const MAX_MACHINES = 50_000;
@@ -28,6 +28,20 @@ const STORE_CHANGES = allOptional({
   ...STORE_SETTINGS,
   assumed: flag({ inForm: false, description: 'Shows the store as an assumption, until it is changed' }),
 });
+
+const ifEmpty = <K extends keyof typeof STORE_CHANGES>(key: K, empty: string | number) =>
+  ({ [key]: { ...STORE_CHANGES[key], empty: String(empty) } }) as Pick<typeof STORE_CHANGES, K>;
+
+const NEW_STORE = {
+  ...STORE_CHANGES,
+  ...ifEmpty('site', 'None'),
+  ...ifEmpty('outside', 'Yes, if it has no site'),
+  ...ifEmpty('protection', `Default: ${DEFAULT_STORE.protection}`),
+  ...ifEmpty('firstAt', DEFAULT_STORE.firstAt),
+  ...ifEmpty('everyHours', DEFAULT_STORE.everyHours),
+  ...ifEmpty('keep', DEFAULT_STORE.keep),
+  ...ifEmpty('restoreMBs', DEFAULT_STORE.restoreMBs),
+};
 
 const vms = list(id('vm'), [1, MAX_MACHINES], { title: 'Virtual machines', description: 'In this order' });
 
@@ -79,7 +93,7 @@ export const BACKUP_ACTIONS = {
     path: 'backup-stores',
     summary: 'Add backup store: it has the points of its schedule, as if it had always been there',
     tag: 'Storage',
-    fields: { name: text('name', { creates: 'store' }), ...STORE_CHANGES },
+    fields: { name: text('name', { creates: 'store' }), ...NEW_STORE },
   },
   changeBackupStore: {
     on: 'store',

@@ -52,6 +52,10 @@ const nextWait = (step: Step, event: SimEvent, needsHardware: boolean): Step => 
   return kind === 'restoreWriting' && ['unordered', 'assessing', 'hosts'].includes(step) ? 'queued' : step;
 };
 
+/** Whether others are being brought back, but not this machine. Their steps tell nothing about it. */
+const isPassedOver = ({ loss }: Vm, events: readonly SimEvent[]): boolean =>
+  !loss?.rebuild && events.some(({ kind }) => OWN_WORK[kind] ?? HAS_FILES.has(kind));
+
 /**
  * Returns null for any other outage, also for one that a replica ended after a destruction: it has the steps of a
  * failover. From `until` on, the steps are those of any start.
@@ -71,8 +75,7 @@ export const disasterStepsOf = (
   const end = own.find(({ kind }) => HAS_FILES.has(kind) || (isAttack && kind === 'vmStarting'));
   if (!end && (to !== null || !(vm.loss || isAttack))) return null;
   const begun = own.find(({ kind }) => OWN_WORK[kind]) ?? end;
-  // The steps of a recovery tell nothing about a machine that is not part of it.
-  if (!begun && !vm.loss?.rebuild && events.some(({ kind }) => OWN_WORK[kind] ?? HAS_FILES.has(kind)))
+  if (!begun && isPassedOver(vm, events))
     return { steps: [{ label: DISASTER_STEPS.lost, at: strike.at }], until: Infinity };
   const needsHardware = !begun || events.some(({ kind, id }) => kind === 'hardwareReplaced' && id < begun.id);
   const steps: { step: Step; at: SimMs }[] = [{ step: isAttack ? 'unnoticed' : 'unordered', at: strike.at }];

@@ -29,18 +29,17 @@ const STORE_CHANGES = allOptional({
   assumed: flag({ inForm: false, description: 'Shows the store as an assumption, until it is changed' }),
 });
 
-const ifEmpty = <K extends keyof typeof STORE_CHANGES>(key: K, empty: string | number) =>
-  ({ [key]: { ...STORE_CHANGES[key], empty: String(empty) } }) as Pick<typeof STORE_CHANGES, K>;
+const ifEmpty = <F extends object>(field: F, empty: string | number) => ({ ...field, empty: String(empty) });
 
 const NEW_STORE = {
   ...STORE_CHANGES,
-  ...ifEmpty('site', 'None'),
-  ...ifEmpty('outside', 'Yes, if it has no site'),
-  ...ifEmpty('protection', `Default: ${DEFAULT_STORE.protection}`),
-  ...ifEmpty('firstAt', DEFAULT_STORE.firstAt),
-  ...ifEmpty('everyHours', DEFAULT_STORE.everyHours),
-  ...ifEmpty('keep', DEFAULT_STORE.keep),
-  ...ifEmpty('restoreMBs', DEFAULT_STORE.restoreMBs),
+  site: ifEmpty(STORE_CHANGES.site, 'None'),
+  outside: ifEmpty(STORE_CHANGES.outside, 'Yes, if it has no site'),
+  protection: ifEmpty(STORE_CHANGES.protection, `Default: ${DEFAULT_STORE.protection}`),
+  firstAt: ifEmpty(STORE_CHANGES.firstAt, DEFAULT_STORE.firstAt),
+  everyHours: ifEmpty(STORE_CHANGES.everyHours, DEFAULT_STORE.everyHours),
+  keep: ifEmpty(STORE_CHANGES.keep, DEFAULT_STORE.keep),
+  restoreMBs: ifEmpty(STORE_CHANGES.restoreMBs, DEFAULT_STORE.restoreMBs),
 };
 
 const vms = list(id('vm'), [1, MAX_MACHINES], { title: 'Virtual machines', description: 'In this order' });

@@ -79,17 +79,19 @@ const useUndoOffer = (files: LazyFiles) => {
 
 function WithSetup({ setup, files, ...props }: OpenProps & { setup: Promise<Scenario> }) {
   const scenario = use(setup);
-  const { mutate, error, isPending } = useReplacement(async (edited: Scenario) =>
+  const { mutateAsync, error, isPending } = useReplacement(async (edited: Scenario) =>
     (await files()).saveSetup(asEntered(scenario, edited)),
   );
   const offerUndo = useUndoOffer(files);
-  const onSuccess = ({ run }: { run: number }) => {
-    props.onClose();
-    offerUndo(run);
-  };
+  // The new run closes this dialog, and React Query would then skip an `onSuccess`. A failure is shown as `error`.
+  const save = (edited: Scenario) =>
+    void mutateAsync(edited).then(
+      ({ run }) => offerUndo(run),
+      () => {},
+    );
   const saving = {
     // Without a change, the history stays.
-    start: (edited: Scenario) => (same(edited, scenario) ? props.onClose() : mutate(edited, { onSuccess })),
+    start: (edited: Scenario) => (same(edited, scenario) ? props.onClose() : save(edited)),
     label: 'Save setup',
     notice: NOTICE,
     problem: error?.message ?? null,

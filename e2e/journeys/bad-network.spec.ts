@@ -160,10 +160,6 @@ test('given each known failure of loading, when the network recovers, then the c
       () => performance.getEntriesByType('navigation')[0].toJSON().type === 'reload',
     );
     await lab.clock.waitFor();
-    // A script that asks while the refused request is still under way would get that failure.
-    await page.waitForFunction(() =>
-      performance.getEntriesByType('resource').some(({ name }) => name.includes('/start-api-')),
-    );
     await page.evaluate('failoverLabReady()');
     await expect.poll(() => gapsIn(page, styledClasses())).toEqual([]);
   });

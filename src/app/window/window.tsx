@@ -44,7 +44,15 @@ const Background = lazyComponent(async () => (await import('./background.tsx')).
 const Connect = lazyComponent(async () => (await import('../views/connect.tsx')).Connect);
 const Announcer = lazyComponent(async () => (await import('./announcer.tsx')).Announcer);
 
-const { Drawer, Side, Stage, importDialog, learnDialog } = SLOTS;
+const nothing = () => null;
+
+const { Drawer, Side = nothing, Stage = nothing, importDialog, learnDialog } = SLOTS;
+
+const DRAWER = Drawer && (
+  <Part name="PowerShell" loading={null}>
+    <Drawer />
+  </Part>
+);
 
 const EVERYTHING: Extract<OpenedDialog, { kind: 'orders' }> = {
   kind: 'orders',
@@ -177,12 +185,7 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: LazyF
       />
     </Part>
   );
-  const drawer =
-    useDrawer().isOpen && Drawer ? (
-      <Part name="PowerShell" loading={null}>
-        <Drawer />
-      </Part>
-    ) : null;
+  const drawer = useDrawer().isOpen ? DRAWER : null;
   return (
     <AboutProvider value={formatRoute(route)}>
       <ActionsSheetContext value={actionsSheet}>
@@ -254,7 +257,7 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: LazyF
                   </main>
                 </Panes>
                 <Part name="The panel of Learn" look="line" loading={null}>
-                  {Side && <Side route={route} go={go} {...tools} />}
+                  <Side route={route} go={go} {...tools} />
                 </Part>
               </div>
             </Panes>
@@ -263,7 +266,7 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: LazyF
             <Part name="Background tasks" look="line" loading={null}>
               <Background route={route} go={go} {...tools} onSave={onSave} />
             </Part>
-            {isPresenting && Stage && (
+            {isPresenting && (
               <DialogPart title="The stage" onClose={present.run}>
                 <Stage
                   {...presenting}

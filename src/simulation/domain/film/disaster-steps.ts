@@ -52,6 +52,11 @@ const nextWait = (step: Step, event: SimEvent, needsHardware: boolean): Step => 
   return kind === 'restoreWriting' && ['unordered', 'assessing', 'hosts'].includes(step) ? 'queued' : step;
 };
 
+const nextStep = (step: Step, event: SimEvent, isOwn: boolean, needsHardware: boolean): Step => {
+  if (isOwn) return OWN_WORK[event.kind] ?? (event.kind === 'rebuildInterrupted' ? 'hosts' : step);
+  return Object.values(OWN_WORK).includes(step) ? step : nextWait(step, event, needsHardware);
+};
+
 /** Whether others are being brought back, but not this machine. Their steps tell nothing about it. */
 const isPassedOver = ({ loss }: Vm, events: readonly SimEvent[]): boolean =>
   !loss?.rebuild && events.some(({ kind }) => OWN_WORK[kind] ?? HAS_FILES.has(kind));
@@ -81,10 +86,8 @@ export const disasterStepsOf = (
   const steps: { step: Step; at: SimMs }[] = [{ step: isAttack ? 'unnoticed' : 'unordered', at: strike.at }];
   for (const event of events.filter(({ id }) => id < (end?.id ?? Infinity))) {
     const { step } = steps.at(-1)!;
-    const [{ kind, at }, isOwn] = [event, event.ids.vm === vm.id];
-    const isWorkedOn = Object.values(OWN_WORK).includes(step);
-    const waits = isWorkedOn ? step : nextWait(step, event, needsHardware);
-    const next = isOwn ? (OWN_WORK[kind] ?? (kind === 'rebuildInterrupted' ? 'hosts' : step)) : waits;
+    const { at } = event;
+    const next = nextStep(step, event, event.ids.vm === vm.id, needsHardware);
     if (next === step) continue;
     if (steps.at(-1)!.at === at) steps.pop();
     steps.push({ step: next, at });

@@ -35,8 +35,9 @@ export const withOwnStep = (runbook: OwnRunbook, index: number | null, step: Own
 
 /** An empty number removes it. */
 export const withPhone = (runbook: OwnRunbook, name: string, typed: string): OwnRunbook =>
-  withContact(runbook, name.trim(), ({ phone: _, ...contact }) => ({
-    ...contact,
+  withContact(runbook, name.trim(), ({ name: known, roles }) => ({
+    name: known,
+    ...(roles && { roles }),
     ...(typed.trim() && { phone: typed.trim() }),
   }));
 

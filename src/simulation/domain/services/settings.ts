@@ -41,6 +41,10 @@ export const DEFAULT_SERVICE: Omit<Own, 'name'> = {
   salesLostPercent: 0,
 };
 
+/** Setup edits its rows in place, and the proposed dependencies of all datacenters are the same objects. */
+export const withOwnDependencies = <S extends Pick<Own, 'needs' | 'uses'>>(service: S): S =>
+  JSON.parse(JSON.stringify(service)) as S;
+
 /** Sorts machines into the lists that an action takes. */
 export const listsOf = (machines: readonly string[]): MachineLists => ({
   vms: machines.filter((id): id is VmId => id.startsWith('vm:')),

@@ -4,7 +4,7 @@ import { nameKey } from '../names.ts';
 import type { Scenario } from '../scenario.ts';
 import { servicesByRole, type MemberCandidate } from '../services/roles.ts';
 import type { MemberId } from '../services/service.ts';
-import type { ScenarioService } from '../services/settings.ts';
+import { type ScenarioService, withOwnDependencies } from '../services/settings.ts';
 
 const ALWAYS = { from: 0, to: Infinity };
 
@@ -33,8 +33,7 @@ const namesAmong = (machines: readonly MemberId[], kind: string, rows: readonly 
 /** Returns the services that the engine would derive from the roles of the machines. */
 export const roleServicesOf = (scenario: Scenario): ScenarioService[] =>
   servicesByRole(candidatesOf(scenario)).map(({ machines, parts: _parts, ...service }) => ({
-    // Setup edits its rows in place, and the dependencies of all datacenters are the same objects.
-    ...structuredClone(service),
+    ...withOwnDependencies(service),
     vms: namesAmong(machines, 'vm', scenario.vms),
     guestClusters: namesAmong(machines, 'guestCluster', scenario.guestClusters),
     servers: namesAmong(machines, 'server', scenario.servers),

@@ -6,7 +6,7 @@ import { nameKey } from '../names.ts';
 import type { Scenario } from '../scenario.ts';
 import { isForStaff } from '../services/people.ts';
 import { LOGONS } from '../services/roles.ts';
-import { DEFAULT_SERVICE, type ScenarioService } from '../services/settings.ts';
+import { DEFAULT_SERVICE, type ScenarioService, withOwnDependencies } from '../services/settings.ts';
 import { newestVersionOf } from '../versions/versions.ts';
 import { isAssumed } from './assumed.ts';
 import { companyOf, scaledUsers } from './company.ts';
@@ -42,7 +42,7 @@ const NEW_ROW = { shareOfPeople: 0.25, workLostPercent: 60 };
 export const newServiceRow = (scenario: Scenario, name: string): ScenarioService => {
   const directory = supportingServicesOf(scenario).find(({ role }) => role === 'directory');
   return {
-    ...structuredClone(DEFAULT_SERVICE),
+    ...withOwnDependencies(DEFAULT_SERVICE),
     name,
     vms: [],
     guestClusters: [],

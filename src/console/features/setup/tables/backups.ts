@@ -95,12 +95,16 @@ const scheduleField = (store: ScenarioStore): Field => {
 const testedField = (store: ScenarioStore): Field => ({
   text: store.lastTested ?? 'Never',
   write: (text) => {
-    if (/^(never|)$/i.test(text)) return void delete store.lastTested;
+    if (/^(never|)$/i.test(text)) {
+      delete store.lastTested;
+      return undefined;
+    }
     const date = text.replace(/^(\d\d)\.(\d\d)\.(\d{4})$/, '$3-$2-$1');
     if (!DATE_PATTERN.test(date) || new Date(date).toJSON()?.slice(0, 10) !== date)
       return { reason: 'This is not a date.', next: 'Enter one such as 2026-03-31, or Never.' };
     store.lastTested = date;
-    return void delete store.assumed;
+    delete store.assumed;
+    return undefined;
   },
 });
 
@@ -127,7 +131,11 @@ const rowFor = (workspace: Workspace, store: ScenarioStore): ProtectionRow => {
   const own = (field: () => Field) => (): Field => ({
     ...field(),
     isAssumed: store.assumed ?? false,
-    write: (text, style) => field().write!(text, style) ?? void delete store.assumed,
+    write: (text, style) => {
+      const refusal = field().write!(text, style);
+      if (!refusal) delete store.assumed;
+      return refusal;
+    },
   });
   const place = () => store.site ?? (store.outside === false ? IN_THE_ROOM : OUTSIDE);
   const guard = () => new Map<string, string>(GUARDS).get(store.protection ?? DEFAULT_STORE.protection)!;

@@ -45,14 +45,18 @@ const joinCluster = (
   text: string,
   isPasted = false,
 ): CellRefusal | undefined => {
-  if (/^(|none|no|-|single|standalone)$/i.test(text)) return void moveHost(workspace, host, null);
+  if (/^(|none|no|-|single|standalone)$/i.test(text)) {
+    moveHost(workspace, host, null);
+    return undefined;
+  }
   const known = workspace.scenario.clusters.find((it) => nameKey(it.name) === nameKey(text));
   const refusal = known ? undefined : checkName(workspace, 'cluster', text);
   // A new name for the first node of a proposed cluster, or in a pasted list, is the name of that cluster.
   const owner = workspace.ownerOf(host.name);
   if (!known && isCluster(owner) && isAssumed(owner, 'name') && (isPasted || owner.nodes[0] === host.name))
     return nameField(workspace, 'cluster', owner).write!(text, {});
-  return refusal ?? void moveHost(workspace, host, known ?? addCluster(workspace, text, host));
+  if (!refusal) moveHost(workspace, host, known ?? addCluster(workspace, text, host));
+  return refusal;
 };
 
 const cluster: Column<ScenarioHost> = {
@@ -133,10 +137,10 @@ const COLUMNS: Column<ScenarioHost>[] = [
     field: (host, workspace) =>
       isCluster(workspace.ownerOf(host.name))
         ? null
-        : checkField(
-            host.inDomain ?? true,
-            (isIn) => void (isIn ? delete host.inDomain : (host.inDomain = false)),
-          ),
+        : checkField(host.inDomain ?? true, (isIn) => {
+            if (isIn) delete host.inDomain;
+            else host.inDomain = false;
+          }),
   },
   {
     id: 'install',
@@ -159,9 +163,11 @@ export const HOSTS: Table<ScenarioHost> = {
   nameOf: (host) => host.name,
   columns: () => COLUMNS,
   add: (workspace, text) => ({ row: addHost(workspace, text) }),
-  remove: (workspace, hosts) =>
-    hosts.length < workspace.scenario.hosts.length
-      ? void removeHosts(workspace, hosts)
-      : { reason: 'A datacenter needs at least one host.', next: 'Add another host first.' },
+  remove: (workspace, hosts) => {
+    if (hosts.length >= workspace.scenario.hosts.length)
+      return { reason: 'A datacenter needs at least one host.', next: 'Add another host first.' };
+    removeHosts(workspace, hosts);
+    return undefined;
+  },
   isProposed: (host) => isAssumed(host, 'name'),
 };

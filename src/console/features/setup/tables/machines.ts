@@ -220,6 +220,9 @@ export const MACHINES: Table<ScenarioVm> = {
   nameOf: (vm) => vm.name,
   columns: (workspace) => [name, role, memory, disk, host, ...protectionColumns(workspace), ...RARE],
   add: (workspace, text) => ({ row: addMachine(workspace, text) }),
-  remove: (workspace, vms) => void removeMachines(workspace, vms),
+  remove: (workspace, vms) => {
+    removeMachines(workspace, vms);
+    return undefined;
+  },
   isProposed: (vm) => isAssumed(vm, 'name'),
 };

@@ -34,7 +34,8 @@ export const SERVERS: Table<ScenarioServer> = {
         next: 'First give a machine that role under Machines.',
       };
     for (const vm of controllers) workspace.changedRoles.add(vm);
-    return void removeNamed(workspace, 'server', servers, rows);
+    removeNamed(workspace, 'server', servers, rows);
+    return undefined;
   },
 };
 

@@ -96,5 +96,8 @@ export const PROTECTION: Table<ProtectionRow> = {
       ...(offered.length > 0 && { repair: { label: `Use ${offered[0]}`, text: offered[0] } }),
     };
   },
-  remove: (_, rows) => void rows.forEach((row) => row.remove()),
+  remove: (_, rows) => {
+    for (const row of rows) row.remove();
+    return undefined;
+  },
 };

@@ -116,7 +116,10 @@ const rowFor = (workspace: Workspace, first: Owner): ProtectionRow => {
         if (isOn === (vm.replica?.to === target.name)) return undefined;
         const { to, frequencySeconds, recoveryPoints } = plan();
         confirm(vm, 'replica');
-        if (!isOn) return void delete vm.replica;
+        if (!isOn) {
+          delete vm.replica;
+          return undefined;
+        }
         const from = workspace.ownerOf(vm.on) ?? workspace.cached(mainOwner);
         const refusal = checkSender(vm, from, target);
         if (refusal) return refusal;

@@ -103,13 +103,17 @@ const cost: Column<ScenarioService> = {
       text: `${currency}${currency.length > 1 ? ' ' : ''}${figureText(amount, 'amount')}`,
       isAssumed: service.costPerHour === undefined,
       write: (text) => {
-        if (text === '') return void delete service.costPerHour;
+        if (text === '') {
+          delete service.costPerHour;
+          return undefined;
+        }
         // No amount of money has three decimals.
         const plain = text.replace(/^(\D*[1-9]\d{0,2})\.(\d{3})(?=\D*$)/, '$1$2');
         const read = readAmount(plain, { unit: 'amount', min: 0, max: SERVICE_LIMITS.costPerHour }, currency);
         if (!('value' in read)) return { reason: read.problem, next: '' };
         service.costPerHour = read.value;
-        return void confirm(service, 'costPerHour');
+        confirm(service, 'costPerHour');
+        return undefined;
       },
     };
   },
@@ -133,7 +137,11 @@ const target = (
     const { write } = numberField(undefined, TARGET, (value) => void (service[id] = value));
     return marked(service, id, {
       text: service[id] === undefined ? 'Any' : minutesText(service[id]),
-      write: (text, style) => (/^(any|all|)$/i.test(text) ? void delete service[id] : write!(text, style)),
+      write: (text, style) => {
+        if (!/^(any|all|)$/i.test(text)) return write!(text, style);
+        delete service[id];
+        return undefined;
+      },
     });
   },
 });
@@ -213,7 +221,10 @@ export const SERVICES: Table<ScenarioService> = {
     services.splice(services.findLastIndex(({ role }) => !role) + 1, 0, row);
     return { row };
   },
-  remove: (workspace, rows) => void removeNamed(workspace, 'service', listed(workspace), rows),
+  remove: (workspace, rows) => {
+    removeNamed(workspace, 'service', listed(workspace), rows);
+    return undefined;
+  },
   isProposed: (service) => isAssumed(service, 'name'),
   swap: (workspace, a, b) => {
     const services = listed(workspace);

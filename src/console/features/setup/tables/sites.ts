@@ -74,7 +74,10 @@ export const SITES: Table<SiteRow> = {
     const members = [...hosts, ...arrays, ...backupStores].filter(({ site }) =>
       sites.some(({ name }) => name === site),
     );
-    if (members.length === 0) return void removeNamed(workspace, 'site', ensureSites(workspace), sites);
+    if (members.length === 0) {
+      removeNamed(workspace, 'site', ensureSites(workspace), sites);
+      return undefined;
+    }
     return {
       reason: `${members[0].site} still contains ${listed(members.map(({ name }) => name))}.`,
       next: 'Move or remove them first.',
@@ -115,7 +118,8 @@ export const siteColumn = <Row extends Assumable & { site?: string | undefined }
         const proposed = proposedSiteFor(workspace, row, isPasted);
         if (!known && proposed) nameField(workspace, 'site', proposed).write!(text, {});
         row.site = (known ?? proposed ?? addSite(workspace, text)).name;
-        return void onMoved?.(row, workspace);
+        onMoved?.(row, workspace);
+        return undefined;
       },
     }),
 });

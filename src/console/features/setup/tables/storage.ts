@@ -207,6 +207,7 @@ export const STORAGE: Table<ScenarioArray> = {
         };
     }
     for (const { luns } of arrays) removeNamed(workspace, 'lun', luns, [...luns]);
-    return void removeNamed(workspace, 'array', workspace.scenario.arrays, arrays);
+    removeNamed(workspace, 'array', workspace.scenario.arrays, arrays);
+    return undefined;
   },
 };

@@ -44,8 +44,10 @@ export type RehearsalOutcome = {
 
 type Change = { at: SimMs; vm: VmId; isDown: boolean };
 
-const apply = (down: Set<VmId>, { vm, isDown }: Change): void =>
-  void (isDown ? down.add(vm) : down.delete(vm));
+const apply = (down: Set<VmId>, { vm, isDown }: Change): void => {
+  if (isDown) down.add(vm);
+  else down.delete(vm);
+};
 
 /** Returns the earliest time from which the fewest virtual machines are down throughout the calm period. */
 const bestPeriod = (from: SimMs, first: readonly VmId[], changes: readonly Change[], end: SimMs) => {

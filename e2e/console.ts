@@ -386,7 +386,7 @@ export class Lab {
     return this.read('/datacenter/reproduction');
   }
 
-  private async put(path: string, body: unknown): Promise<void> {
+  async put(path: string, body: unknown): Promise<void> {
     // From the first answer on the service worker is there, and takes what is put.
     await this.read('/transport');
     await this.page.evaluate(

@@ -3,6 +3,7 @@ import { expect, test } from '@playwright/test';
 import { WHOLESALER_MACHINES } from '../../src/console/features/setup/testing/entering.ts';
 import { Lab } from '../console.ts';
 import { newDatacenter, pasteText, setupCell, toSetup, typeKeys } from '../new-datacenter.ts';
+import { sample } from '../datacenters.ts';
 
 test('given a company and its list of machines, when they are entered by keyboard, then they stay through a failure', async ({
   page,
@@ -76,5 +77,16 @@ test('given a company and its list of machines, when they are entered by keyboar
     await page.getByRole('button', { name: 'Undo', exact: true }).click();
     await lab.show('Virtual Machines');
     await expect(lab.row('Virtual Machines', 'SCAN')).toBeVisible();
+  });
+
+  await test.step('an entry that is not saved yet outlasts a datacenter that a script opens', async () => {
+    await lab.choose('File', /^Setup/);
+    await setup.getByRole('tab', { name: /^Machines/ }).click();
+    await setupCell(setup, 'Machines', 'PBX').click();
+    await typeKeys(page, 'PHONES\n');
+    await lab.put('/datacenter', { scenario: sample('two-node') });
+    await setup.getByText('Another datacenter was opened meanwhile.').waitFor();
+    await setup.getByRole('button', { name: 'Save setup' }).click();
+    await expect(lab.row('Virtual Machines', 'PHONES')).toBeVisible();
   });
 });

@@ -54,6 +54,10 @@ const DRAWER = Drawer && (
   </Part>
 );
 
+/** A dialog closes when another datacenter replaces the one on which it was opened, unless it holds a typed setup. */
+const outlasting = (dialog: OpenedDialog | null) =>
+  dialog?.kind === 'setup' || dialog?.kind === 'new' ? dialog : null;
+
 const EVERYTHING: Extract<OpenedDialog, { kind: 'orders' }> = {
   kind: 'orders',
   on: null,
@@ -80,8 +84,7 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: LazyF
     dialog: null,
   });
   const open = (dialog: OpenedDialog | null) => setOpened({ run, dialog });
-  // The dialog closes when another datacenter replaces the one on which it was opened.
-  const dialog = opened.run === run ? opened.dialog : null;
+  const dialog = opened.run === run ? opened.dialog : outlasting(opened.dialog);
   const inject = (on: string | null) => open({ kind: 'break', on });
   const showFaults = () => open({ kind: 'faults' });
   const read = (bytes: File, ...others: File[]) =>

@@ -10,7 +10,7 @@ import type { SetupStart } from '../features/setup/editor.ts';
 import { askFiles } from '../../simulation/replay/files/client.ts';
 import { SetupDialog } from '../features/setup/setup-dialog.tsx';
 import { same } from '../../lib/same.ts';
-import { useStore } from '../store/hooks.tsx';
+import { useDatacenter, useStore } from '../store/hooks.tsx';
 import { useNotify } from '../ui/layout/notices.tsx';
 import { chooseFile } from './choose-file.ts';
 import { DRAFT_PICTURE } from './draft-picture.tsx';
@@ -56,6 +56,7 @@ export function SetupOfOpen(props: OpenProps) {
 }
 
 const NOTICE = 'Saving starts at time zero. Undo brings the history back.';
+const REPLACED = 'Another datacenter was opened meanwhile. Saving opens this one beside it.';
 
 /** Returns a function that offers Undo once the run has arrived, because that dismisses all earlier notices. */
 const useUndoOffer = (files: LazyFiles) => {
@@ -79,21 +80,29 @@ const useUndoOffer = (files: LazyFiles) => {
 
 function WithSetup({ setup, files, ...props }: OpenProps & { setup: Promise<Scenario> }) {
   const scenario = use(setup);
-  const { mutateAsync, error, isPending } = useReplacement(async (edited: Scenario) =>
-    (await files()).saveSetup(asEntered(scenario, edited)),
-  );
+  const store = useStore();
+  const [firstRun] = useState(() => store.getState().datacenter?.run);
+  const isReplaced = useDatacenter(({ datacenter }) => datacenter?.run !== firstRun);
+  const { mutateAsync, error, isPending } = useReplacement(async (edited: Scenario) => {
+    const [{ designs, saveSetup }, entered] = [await files(), asEntered(scenario, edited)];
+    // The entry of the datacenter that another window has opened meanwhile must stay as it is.
+    return isReplaced ? designs.open(entered) : saveSetup(entered);
+  });
   const offerUndo = useUndoOffer(files);
-  // The new run closes this dialog, and React Query would then skip an `onSuccess`. A failure is shown as `error`.
+  // A failure is shown as `error`.
   const save = (edited: Scenario) =>
     void mutateAsync(edited).then(
-      ({ run }) => offerUndo(run),
+      ({ run }) => {
+        props.onClose();
+        if (!isReplaced) offerUndo(run);
+      },
       () => {},
     );
   const saving = {
     // Without a change, the history stays.
     start: (edited: Scenario) => (same(edited, scenario) ? props.onClose() : save(edited)),
     label: 'Save setup',
-    notice: NOTICE,
+    notice: isReplaced && !isPending ? REPLACED : NOTICE,
     problem: error?.message ?? null,
     isPending,
   };

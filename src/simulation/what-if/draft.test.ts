@@ -7,7 +7,14 @@ const TEXT = readFileSync('public/datacenters/wholesaler.json', 'utf8');
 
 it('given four replicas and backups in the server room, when a fire is forecast, then six machines are lost, and four reinstalled', () => {
   const { disasters } = forecastOfDraft(TEXT, { withDisasters: true });
-  expect(disasters).toEqual({ site: 'Server room', machines: 14, lost: 6, reinstalled: 4, service: null });
+  expect(disasters).toEqual({
+    site: 'Server room',
+    machines: 14,
+    lost: 6,
+    reinstalled: 4,
+    usesAssumedStore: false,
+    service: null,
+  });
 });
 
 it('given a service with replicas, when it is the subject, then it survives its host and a fire, but no attack', () => {
@@ -19,4 +26,12 @@ it('given a service with replicas, when it is the subject, then it survives its 
   expect(loss!.ms).toBeLessThan(8 * MINUTE);
   expect(disasters!.service!.fire.downtimeMs).toBeLessThan(22 * MINUTE);
   expect(disasters!.service!.attack).toMatchObject({ downtimeMs: null, lostWorkMs: null });
+});
+
+it('given only an assumed backup outside, when a fire is forecast, then nothing is lost, which rests on that assumption', () => {
+  const text = JSON.stringify({ ...JSON.parse(TEXT), backupStores: [{ name: 'Backup', assumed: true }] });
+  expect(forecastOfDraft(text, { withDisasters: true }).disasters).toMatchObject({
+    lost: 0,
+    usesAssumedStore: true,
+  });
 });

@@ -65,8 +65,15 @@ const impactText = ({ downtimeMs, lostWorkMs }: DisasterImpact): string => {
   return downtimeMs === 0 ? 'keeps working' : `is back after about ${approximateTimeText(downtimeMs)}`;
 };
 
-const disastersText = ({ site, machines, lost, reinstalled, service }: DraftDisasters): string => {
-  const fire = `After a fire${site === null ? '' : ` in ${site}`}`;
+const disastersText = ({
+  site,
+  machines,
+  lost,
+  reinstalled,
+  usesAssumedStore,
+  service,
+}: DraftDisasters): string => {
+  const fire = `After a fire${site === null ? '' : ` in ${site}`}${usesAssumedStore ? ', with the assumed backup' : ''}`;
   if (service)
     return `${fire}, ${service.name} ${impactText(service.fire)}. After ransomware, it ${impactText(service.attack)}.`;
   if (lost === 0)

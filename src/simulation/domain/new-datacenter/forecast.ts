@@ -15,6 +15,8 @@ export type DraftDisasters = {
   /** The machines of which no copy survives: those whose work is lost with them, and those that hold none. */
   lost: number;
   reinstalled: number;
+  /** A machine comes back from a backup store that the user has not confirmed. */
+  usesAssumedStore: boolean;
   /** For a service that is the subject. */
   service: { name: string; fire: DisasterImpact; attack: DisasterImpact } | null;
 };

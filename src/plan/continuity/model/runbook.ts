@@ -65,8 +65,14 @@ const ownStepsOf = ({ strike, steps }: Play, runbook: OwnRunbook): Unowned[] => 
   });
 };
 
-const summaryOf = (table: Continuity, { failure }: Strike, cells: Cell[], stranded: Cell[]): Headline => {
-  const after = `After ${FAILURE_PHRASES[failure]}`;
+const summaryOf = (
+  table: Continuity,
+  { failure, subject }: Strike,
+  cells: Cell[],
+  stranded: Cell[],
+): Headline => {
+  // Each host runs other services, so the table can have a longer time than this host's runbook.
+  const after = failure === 'host' ? `After ${subject} fails` : `After ${FAILURE_PHRASES[failure]}`;
   const [worst] = (stranded.length > 0 ? stranded : cells).toSorted(worstFirst);
   const cause = causeOf(table, worst);
   if (stranded.length > 0) return { headline: `${after}, ${strandedText(cells, stranded)}.`, cause };

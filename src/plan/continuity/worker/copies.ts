@@ -23,7 +23,7 @@ const machinesText = ({ vms }: World, count: number): string =>
   count === Object.keys(vms).length ? 'All machines' : counted(count, 'machine');
 
 const scheduleText = ({ everyHours, keep, protection }: BackupStore): string =>
-  `${everyHours === 24 ? 'daily' : `every ${formatDuration(everyHours * HOUR)}`}, kept ${limitText(keep * everyHours * HOUR)}${protection === 'offline' ? '; the newest is still plugged in' : ''}`;
+  `${everyHours === 24 ? 'daily' : `every ${formatDuration(everyHours * HOUR)}`}, kept ${limitText(keep * everyHours * HOUR)}${protection === 'offline' ? '; the newest is assumed to be plugged in' : ''}`;
 
 const storesIn = (world: World): Copy[] =>
   Object.values(world.stores).map((store) => {

@@ -14,6 +14,7 @@ import { closesSite, NO_WAY_BACK } from '../model/table.ts';
 import { costVerdictOf } from '../model/text.ts';
 import { outcomesIn } from './outcomes.ts';
 import { playedIn } from './testing/tables.ts';
+import { targetPageOf } from '../../risks/model/page/target-page.ts';
 
 const WHOLESALER = productDatacenter('wholesaler');
 const { targets } = PRESETS.standard;
@@ -51,6 +52,18 @@ describe('given the wholesaler', () => {
         expect({ name, failure, agrees }).toEqual({ name, failure, agrees: true });
       }
     }
+  });
+
+  it('then Risks leaves the verdict and the fixes for storage and the site to Continuity', () => {
+    const { sentence, aims } = targetPageOf(decisionFor(WHOLESALER));
+    expect(sentence).toBe(
+      'If a host or a switch fails, or hosts are patched, every service meets its target.',
+    );
+    const left = aims.filter(({ isLeft }) => isLeft);
+    expect(Object.fromEntries(left.map(({ tile, offer }) => [tile.id, [tile.note, offer]]))).toEqual({
+      array: ['See Continuity', null],
+      site: ['See Continuity', null],
+    });
   });
 
   it('when only Picking has a target, then it decides the lost site, which the preset accepts for the others', () => {

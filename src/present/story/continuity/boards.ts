@@ -29,7 +29,8 @@ const spokenCell = ({ services }: Continuity, cell: Cell, isOfLoss = missesOnlyL
     services.find(({ name }) => name === cell.service)!,
   );
   const said = isOfLoss ? (loss ?? 'loses nothing') : time.startsWith('~') ? downtimeText(cell, '') : time;
-  return `${isMiss(cell) ? '✗ ' : ''}${said}`;
+  const fallsShort = isOfLoss ? cell.misses.lostWork || cell.verdict === 'noCopy' : isMiss(cell);
+  return `${fallsShort ? '✗ ' : ''}${said}`;
 };
 
 export const resultsBoard = (table: Continuity): Board => {

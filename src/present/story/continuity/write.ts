@@ -133,7 +133,7 @@ const purchaseBeats = (
   return [
     {
       title: 'Purchase',
-      screen: sentence(`First, we would buy ${purchase.title}.`, 'This purchase helps most.'),
+      screen: sentence(`First, we would buy ${purchase.title}.`, 'We would buy this first.'),
       table: purchaseBoard(table, purchase),
       say: notes(`${heading}.`, `${effect} ${gain}.`, ...later),
     },

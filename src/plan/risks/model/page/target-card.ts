@@ -92,6 +92,10 @@ const STATUS_PARTS = {
     heading: 'No tested fix meets the target',
     texts: ['Compare other designs in Cost, or ease the service’s target in Setup.'],
   },
+  left: {
+    heading: 'Continuity has the verdict',
+    texts: ['It judges each service, and says what to buy first.'],
+  },
   unknown: {
     heading: 'This counts as missed',
     texts: ['Compare other designs in Cost, or accept the risk there.'],
@@ -106,7 +110,7 @@ export const targetCardOf = (
   isComplete: boolean,
 ): RiskCardData => {
   const { outcome, offer } = aim;
-  const { status } = outcome;
+  const status = aim.isLeft ? 'left' : outcome.status;
   const place = caseIndexOfTarget(analysis, aim);
   const [heading, reason] = [headingOf(aim), causeOf(outcome)];
   const known =

@@ -16,11 +16,17 @@ import { isSingle, type CaseKind } from '../analysis.ts';
 import type { Lead } from './lead.ts';
 import { offerFor, pricePerTarget, type FixOffer } from './offers.ts';
 import type { RowLabel } from './page.ts';
-import { TITLES, type RiskTileData } from './tiles.ts';
+import { isOfContinuity, TITLES, type RiskTileData } from './tiles.ts';
 import { capitalizeFirst, spelled } from './wording.ts';
 
 /** A failure of the open datacenter, compared with its target. */
-export type TargetResult = { tile: RiskTileData; outcome: JudgedOutcome; offer: FixOffer | null };
+export type TargetResult = {
+  tile: RiskTileData;
+  outcome: JudgedOutcome;
+  offer: FixOffer | null;
+  /** Continuity has the verdict and the fixes. */
+  isLeft?: true;
+};
 
 /** `isComplete`: all fixes have been played. */
 export type TargetPage = Lead & { aims: TargetResult[]; isComplete: boolean; label: RowLabel };
@@ -125,12 +131,46 @@ export const WAITING_PAGE: TargetPage = {
   label: { state: 'waiting', figure: 'Playing…', isOfHost: false },
 };
 
+const leftToContinuity = ({ tile, outcome }: TargetResult): TargetResult => ({
+  tile: { ...tile, state: 'noted', note: 'See Continuity' },
+  outcome,
+  offer: null,
+  isLeft: true,
+});
+
+/** With targets of single services, a second verdict on storage and sites would count and buy differently from Continuity. */
+const pageBesideContinuity = (result: Recommendation, all: readonly TargetResult[]): TargetPage => {
+  const own = all.filter(({ tile }) => !isOfContinuity(tile.id));
+  const left = all.filter((aim) => !own.includes(aim)).map(leftToContinuity);
+  const isMissed = own.some(({ tile }) => tile.state === 'weak');
+  const isUnknown = own.some(({ tile }) => tile.state === 'unsure');
+  const verdict = isMissed
+    ? 'a service misses its target'
+    : isUnknown
+      ? 'a service may miss its target'
+      : 'every service meets its target';
+  return {
+    sentence: `If a host or a switch fails, or hosts are patched, ${verdict}.`,
+    detail: 'Continuity judges each service after destroyed storage, a fire and ransomware.',
+    isComplete: result.isComplete,
+    aims: [...withPrices(own, result.currency), ...left],
+    label:
+      isMissed || isUnknown
+        ? { state: 'weak', figure: 'Misses a target', isOfHost: false }
+        : { state: 'fine', figure: 'See Continuity', isOfHost: false },
+  };
+};
+
 /** `result` must have targets. */
 export const targetPageOf = (result: Recommendation): TargetPage => {
   const { design, missed, cells } = result.yours;
   if (FAILURES.some((kind) => !design.outcomes[kind])) return WAITING_PAGE;
   const rank = ({ outcome }: TargetResult) => Object.keys(STATES).indexOf(outcome.status);
   const aims = FAILURES.map((kind) => aimOf(judgeOutcome(design.outcomes[kind]!, result.targets), result));
+  const sorted = aims.toSorted(
+    (a, b) => rank(a) - rank(b) || pricePerTarget(a.offer) - pricePerTarget(b.offer),
+  );
+  if (aims.some(({ outcome }) => outcome.service)) return pageBesideContinuity(result, sorted);
   const [meet, miss] = design.isPlural ? ['meet', 'miss'] : ['meets', 'misses'];
   const { length } = missed;
   const verb = missed.some((row) => cells[row]!.status === 'unknown') ? 'may miss' : miss;
@@ -143,10 +183,7 @@ export const targetPageOf = (result: Recommendation): TargetPage => {
       ? sentences(fixingText(result, aims), choiceText(result))
       : 'Testing fixes and other designs…',
     isComplete: result.isComplete,
-    aims: withPrices(
-      aims.toSorted((a, b) => rank(a) - rank(b) || pricePerTarget(a.offer) - pricePerTarget(b.offer)),
-      result.currency,
-    ),
+    aims: withPrices(sorted, result.currency),
     label: {
       state: length > 0 ? 'weak' : 'fine',
       figure: length > 0 ? `Misses ${length}` : 'Targets met',

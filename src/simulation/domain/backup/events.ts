@@ -54,9 +54,13 @@ export const backupEvents = {
     text: 'the backup store {store} lost {which} with the destroyed site',
   },
   // R-2105
-  hostAttacked: { area: 'power', level: 'critical', text: 'ransomware stopped {host}' },
+  hostAttacked: { area: 'power', level: 'critical', text: 'the ransomware stopped {host}' },
   // R-2105
-  arrayErased: { area: 'disk', level: 'critical', text: 'ransomware made all data on {array} unreadable' },
+  arrayErased: {
+    area: 'disk',
+    level: 'critical',
+    text: 'the ransomware made all data on {array} unreadable',
+  },
   // R-2105
   storeErased: {
     area: 'disk',

@@ -77,7 +77,7 @@ export const sentences = (...parts: (string | false | null | undefined)[]): stri
 
 /** Capitalizes a clause only if it begins with "the", "no" or "a", so that a name keeps its spelling. */
 export const capitalized = (clause: string): string =>
-  clause.replace(/^(the|no|a|ransomware) /, (word) => `${word[0].toUpperCase()}${word.slice(1)}`);
+  clause.replace(/^(the|no|a) /, (word) => `${word[0].toUpperCase()}${word.slice(1)}`);
 
 /** Lowercases the first letter of a step, which begins with a verb, for use inside a sentence. */
 export const lowered = (step: string): string => step.charAt(0).toLowerCase() + step.slice(1);
@@ -114,7 +114,7 @@ const ABSENCES: Record<AbsentHost['why'] | 'restarting', (who: string, v: Verbs,
   paused: (who, v) => `${who} ${v.is} paused`,
   quarantined: (who, v) => `${who} ${v.is} quarantined`,
   destroyed: (who, v) => `${who} ${v.is} destroyed`,
-  attacked: (who) => `ransomware stopped ${who}`,
+  attacked: (who) => `the ransomware stopped ${who}`,
 };
 
 /** "NODE2 and NODE4 have no power, and NODE3 is booting". */

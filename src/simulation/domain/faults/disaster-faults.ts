@@ -46,7 +46,7 @@ export const DISASTER_FAULTS: CatalogueOf<DisasterFaults> = {
     label: 'Ransomware attack on the domain',
     inject: 'Attack the whole domain (ransomware)',
     heal: 'Contain the attack',
-    cause: 'ransomware attacked the domain',
+    cause: 'a ransomware attack hit the domain',
     problem: { severity: 'serious', text: 'was attacked by ransomware', detail: 'the domain is compromised' },
     repair: 'Contain the attack',
     rule: 'R-2105',

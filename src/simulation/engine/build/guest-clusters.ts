@@ -5,6 +5,8 @@ import { changedGuestWeights } from '../guests/votes.ts';
 import type { World } from '../kernel/world.ts';
 import { newGuestCluster, newGuestMember } from '../records/guest-clusters.ts';
 import { requireByName, newNumber, type IdsByName } from './names.ts';
+import { conditionOf } from '../guests/member.ts';
+import { queueAtBuild } from './first-entries.ts';
 
 export const addGuestCluster = (world: World, scenario: ScenarioGuestCluster, names: IdsByName): void => {
   const { name, kind, quorumModel, keepApart } = scenario;
@@ -35,4 +37,7 @@ export const addGuestCluster = (world: World, scenario: ScenarioGuestCluster, na
   });
   const votes = changedGuestWeights(world, world.guestClusters[id]);
   if (votes) world.guestClusters[id].votes = votes;
+  // The others miss a member whose network adapter is disconnected from the start.
+  for (const vm of vms)
+    if (conditionOf(world, vm.id) === 'cutOff') queueAtBuild(world, 0, 'guests.memberFollows', { vm: vm.id });
 };

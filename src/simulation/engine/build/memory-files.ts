@@ -1,17 +1,10 @@
 /** Sizes the memory files of virtual machines that use Dynamic Memory from the start. */
 import { isAdjusting } from '../../domain/machines/dynamic-memory.ts';
-import type { Ids, LunId } from '../../domain/ids.ts';
+import type { LunId } from '../../domain/ids.ts';
 import { extensionMB, outgrownAt, outgrowsFile } from '../hyperv/memory-file.ts';
 import { stateFileMB } from '../hyperv/memory.ts';
-import { push } from '../kernel/queue.ts';
 import type { World } from '../kernel/world.ts';
-import { PRIORITY } from '../kernel/priority.ts';
-
-const queue = (world: World, at: number, rule: string, ids: Ids): void => {
-  const seq = world.nextSeq;
-  world.nextSeq += 1;
-  push(world.queue, { at, class: PRIORITY.vm, node: 0, group: 0, seq, rule, ids, cause: 0, owner: null });
-};
+import { queueAtBuild } from './first-entries.ts';
 
 /**
  * Extends each file as far as space allows. Files that did not fit and LUNs that became full are logged in the first
@@ -29,7 +22,7 @@ export const fitMemoryFiles = (world: World): void => {
       grown.add(vm.luns[0]);
     }
     const at = outgrowsFile(vm, now) ? now : outgrownAt(vm, now);
-    if (at !== null) queue(world, at, 'hyperv.memoryOutgrowsFile', { vm: vm.id });
+    if (at !== null) queueAtBuild(world, at, 'hyperv.memoryOutgrowsFile', { vm: vm.id });
   }
-  for (const lun of grown) queue(world, now, 'hyperv.watchSpace', { lun });
+  for (const lun of grown) queueAtBuild(world, now, 'hyperv.watchSpace', { lun });
 };

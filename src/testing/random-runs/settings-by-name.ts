@@ -10,8 +10,10 @@ import { presentServices } from '../../simulation/engine/business/services/defin
 import type { World } from '../../simulation/engine/kernel/world.ts';
 import { WORLD_FIELDS } from '../../simulation/replay/setup/fields/world.ts';
 import { canGrow } from '../../simulation/domain/machines/virtual-disks.ts';
-import { configurationOf } from '../../simulation/engine/checks/vm-version.ts';
 import { vmVersionOf } from '../../simulation/domain/machines/vm-versions.ts';
+import { versionOf } from '../../simulation/engine/hyperv/vm-files.ts';
+import { can } from '../../simulation/domain/versions/versions.ts';
+import type { Vm } from '../../simulation/domain/records/virtual-machines.ts';
 
 type Table = { [field: string]: string | Table };
 
@@ -38,6 +40,13 @@ const namesIn = (world: World): Map<string, string> => {
   return names;
 };
 
+/** A machine on an evicted host can run only in the cluster that still has its shared volume. */
+const versionAt = (world: World, { id, group, luns }: Vm) => {
+  const volume = luns.map((lun) => world.luns[lun]).find(({ kind, cluster }) => kind !== 'plain' && cluster);
+  const cluster = group ? world.groups[group].cluster : volume?.cluster;
+  return cluster ? world.clusters[cluster].os : versionOf(world, id);
+};
+
 /** Gives settings with the same effect the same form. */
 const inEffect = (world: World) => ({
   ...world,
@@ -47,7 +56,9 @@ const inEffect = (world: World) => ({
     ...array,
     pool: pool && {
       ...pool,
-      servers: pool.servers.filter(({ host }) => world.hosts[host]?.cluster === pool.cluster),
+      servers: pool.servers
+        .filter(({ host }) => world.hosts[host]?.cluster === pool.cluster)
+        .toSorted((a, b) => world.hosts[a.host].name.localeCompare(world.hosts[b.host].name)),
     },
   })),
   luns: Object.values(world.luns).map((it) => (it.passThrough ? { ...it, letter: null } : it)),
@@ -60,9 +71,9 @@ const inEffect = (world: World) => ({
         ? { ...it, mac: undefined }
         : it,
     ),
-    configurationVersion: vm.group
-      ? vmVersionOf(vm, world.clusters[world.groups[vm.group].cluster].os)
-      : configurationOf(world, vm.id),
+    configurationVersion: vm.esx ? undefined : vmVersionOf(vm, versionAt(world, vm)),
+    checkHeartbeat: vm.checkHeartbeat && can(versionAt(world, vm), 'guestHeartbeat'),
+    cpuCompatibility: vm.cpuCompatibility && can(versionAt(world, vm), 'processorCompatibility'),
     disks: vm.disks.map((disk) => (canGrow(disk.type) ? disk : { ...disk, growMBh: 0 })),
     ...(vm.group && { startsWithHost: false, startsIfRunning: false }),
   })),

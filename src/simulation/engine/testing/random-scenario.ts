@@ -17,6 +17,7 @@ import { addNewerMachines } from './random-newer-versions.ts';
 import { addMoveLimits } from './random-move-limits.ts';
 import { withReplicas } from './random-replicas.ts';
 import { nextVersion } from '../../domain/versions/rolling-upgrade.ts';
+import { VERSIONS } from '../../domain/versions/versions.ts';
 
 const GUESTS = ['windows-2008-full', 'windows-2008-core', 'windows-2003-r2', 'sles-10'] as const;
 
@@ -232,7 +233,7 @@ const setPolicies = ({ hosts, clusters }: Scenario, dice: Dice): void => {
 const setMemory = ({ hosts, clusters, vms }: Scenario, dice: Dice): void => {
   const { nodes, os } = clusters[0]!;
   if (os !== '2008R2') return;
-  const largestMB = Math.max(...hosts.map(({ ramMB }) => ramMB));
+  const largestMB = Math.min(VERSIONS[os].vmMB, Math.max(...hosts.map(({ ramMB }) => ramMB)));
   for (const vm of vms)
     if (nodes.includes(vm.on) && dice.roll() < 0.7)
       vm.dynamicMemory = {

@@ -16,6 +16,8 @@ import { readDisks } from './disks.ts';
 import type { Primary } from './primaries.ts';
 import { readGroup, readOwnResource, readResource } from './roles.ts';
 import { recordIn, unless, type Row, type Source } from './source.ts';
+import { can } from '../../../domain/versions/versions.ts';
+import { versionOn } from '../../../engine/hardware/version.ts';
 
 const ONE_ADAPTER = [{ macType: 'static', dhcpReservation: false, connected: true, mac: undefined }];
 
@@ -78,11 +80,15 @@ export const readMachine = (source: Source, primary: Primary): Row<ScenarioVm> =
   const { world } = source;
   const { vm, cluster, host } = primary;
   const { dvd, integration } = vm;
+  const os = cluster === null ? versionOn(world, host) : world.clusters[cluster].os;
   // The default of a file is highly available, which means nothing to a machine that no cluster has a part in.
   const isAlone =
     world.hosts[host].cluster === null && vm.luns.every((lun) => world.luns[lun].cluster === null);
   return {
     ...copied(vm, VM_FIELDS),
+    // A machine can move to a host of 2008 with these settings, which have no effect there and no place in its file.
+    checkHeartbeat: vm.checkHeartbeat && can(os, 'guestHeartbeat'),
+    cpuCompatibility: vm.cpuCompatibility && can(os, 'processorCompatibility'),
     ...readMemory(world, vm),
     ...readDisks(source, vm),
     ...readGroup(world, primary.group),

@@ -427,7 +427,8 @@ let labForReading: Promise<ApiLab> | undefined;
 /** Requests that only read, and need no preparation, share one datacenter. */
 const labFor = (name: OperationName): Promise<ApiLab> => {
   if (name === 'orderExercise') return openLesson();
-  const isPrepared = name in GOOD ? GOOD[name as keyof typeof GOOD].before : /:site(Link)?s$/.test(name);
+  const isPrepared =
+    name in GOOD ? GOOD[name as keyof typeof GOOD].before : /:(sites|siteLinks|stores|disasters)$/.test(name);
   return OPERATIONS[name].method === 'GET' && !isPrepared ? (labForReading ??= openBusyLab()) : openBusyLab();
 };
 

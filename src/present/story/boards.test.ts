@@ -11,8 +11,9 @@ import { sumOf } from '../../lib/format/numbers.ts';
 import { planIn } from '../../plan/cost/worker/averages/plan.ts';
 import { BOARDS_OF_PLAN, compared } from './boards.ts';
 import { played, playedAsReleased } from './testing/files.ts';
+import { withBackup } from './rebuild.ts';
 
-/** What Cost shows after *continue in the console*, for all hosts or for some. */
+/** What Cost shows after *continue in the console* and with the backup that it offers to assume, for all hosts or for some. */
 const costOf = (scenario: Scenario, hosts?: RegExp) => {
   const engine = createEngine(scenario);
   for (const order of scenario.orders) {
@@ -20,7 +21,7 @@ const costOf = (scenario: Scenario, hosts?: RegExp) => {
     runTimedAction(engine, order);
   }
   engine.runUntil(scenario.untilMs);
-  const { world } = engine;
+  const world = withBackup(engine);
   const own = Object.values(world.hosts).flatMap(({ id, name }) => (hosts?.test(name) ? id : []));
   return planIn(world, hosts && { name: 'Part', phrase: 'part', isPlural: false, hosts: new Set(own) })!;
 };

@@ -4,13 +4,14 @@ import { basisOf, FIGURE_NAMES, FIGURES } from '../../simulation/domain/business
 import { rivalsIn } from '../../simulation/domain/business-figures/plan-text.ts';
 import { averageAt, closingAt } from '../../simulation/domain/replay/insurance.ts';
 import { PRESETS } from '../../simulation/domain/targets/targets.ts';
-import { buildWorld } from '../../simulation/engine/build.ts';
 import { planIn } from '../../plan/cost/worker/averages/plan.ts';
 import { decide } from '../../plan/cost/worker/search.ts';
 import { DesignComparison } from '../../plan/cost/worker/table.ts';
 import { openStory } from '../../present/story/open.ts';
 import { datacentersOf, fileOf, played } from '../../present/story/testing/files.ts';
 import { savedAtStart } from '../../plan/risks/worker/job.ts';
+import { withBackup } from '../../present/story/rebuild.ts';
+import { createEngine } from '../../simulation/engine/engine.ts';
 
 const ID = 'ten-minutes-for-a-board';
 const { beats } = played(ID);
@@ -33,7 +34,7 @@ it('given the company of the talk and the targets Standard, then Plan recommends
 });
 
 it('given the cluster of the talk, then the hour and the losses that it avoids are those of Averages', () => {
-  const plan = planIn(buildWorld(cluster, cluster.seed))!;
+  const plan = planIn(withBackup(createEngine(cluster)))!;
   const [own, rival] = [rivalsIn(plan)[0], plan.designs.find(({ key }) => key === 'host')!];
   const [, saved] = averageAt(insurance, insurance.workingHour).board.rows.map(
     ({ cells }) => cells[0].amount!,

@@ -58,15 +58,33 @@ const start = () => {
 };
 
 beforeEach(() => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   FakeShared.made = [];
   FakeDedicated.made = [];
   vi.stubGlobal('document', { baseURI: 'https://lab.example/some/place/index.html' });
   vi.stubGlobal('SharedWorker', FakeShared);
   vi.stubGlobal('Worker', FakeDedicated);
 });
-afterEach(() => vi.unstubAllGlobals());
+afterEach(() => {
+  vi.unstubAllGlobals();
+  vi.useRealTimers();
+});
 
 describe('starting the worker', () => {
+  it('given a shared worker that neither answers nor fails, then it is joined again until it answers', () => {
+    const { end, heard } = start();
+    end.post(HELLO);
+    vi.advanceTimersToNextTimer();
+    const [first, second] = FakeShared.made;
+    expect([first!.port.posted, first!.port.closed, second!.port.posted]).toEqual([
+      [HELLO, { type: 'bye' }],
+      true,
+      [HELLO],
+    ]);
+    second!.port.say({ type: 'ping' });
+    expect([heard, vi.getTimerCount()]).toEqual([[{ type: 'ping' }], 0]);
+  });
+
   it('given a browser with shared workers, when it starts, then one is shared, named after the place of the page', () => {
     const { end, heard } = start();
     const [shared] = FakeShared.made;

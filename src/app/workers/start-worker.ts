@@ -51,8 +51,10 @@ const newShared = (): SharedWorker | null => {
   }
 };
 
-/** Starts one worker for all windows of this address if the browser supports that; otherwise one for this window. */
-export const startWorker: StartWorker = (events) => {
+/** Longer than most connections need for the worker's script. It doubles with each further attempt. */
+const FIRST_ANSWER_MS = 10_000;
+
+const startShared = (events: WorkerEvents, timeoutMs: number): WorkerEnd => {
   const shared = newShared();
   if (!shared) return startDedicated(events);
   /**
@@ -64,22 +66,37 @@ export const startWorker: StartWorker = (events) => {
     lost: events.lost,
     message: (message) => {
       early = null;
+      clearTimeout(timer);
       events.message(message);
     },
   };
   let end = endOf(shared.port, listeners, () => shared.port.close());
-  // A browser that supports shared workers, but not as modules, fails here before any answer.
-  shared.onerror = () => {
-    if (!early) return events.lost(COULD_NOT_START);
+  const replaceBy = (start: () => WorkerEnd) => {
+    clearTimeout(timer);
+    shared.onerror = null;
     shared.port.close();
-    end = startDedicated(listeners);
-    for (const message of early) end.post(message);
+    end = start();
+    for (const message of early ?? []) end.post(message);
   };
+  // Chromium can leave a shared worker without an error whose script fails during a reload. One that is only slow is
+  // joined again, so this connection takes its leave.
+  const timer = setTimeout(() => {
+    end.post({ type: 'bye' });
+    replaceBy(() => startShared(listeners, 2 * timeoutMs));
+  }, timeoutMs);
+  // A browser that supports shared workers, but not as modules, fails here before any answer.
+  shared.onerror = () => (early ? replaceBy(() => startDedicated(listeners)) : events.lost(COULD_NOT_START));
   return {
     post: (message) => {
       early?.push(message);
       end.post(message);
     },
-    close: () => end.close(),
+    close: () => {
+      clearTimeout(timer);
+      end.close();
+    },
   };
 };
+
+/** Starts one worker for all windows of this address if the browser supports that; otherwise one for this window. */
+export const startWorker: StartWorker = (events) => startShared(events, FIRST_ANSWER_MS);

@@ -171,6 +171,8 @@ test('given each known failure of loading, when the network recovers, then the c
     await page.getByText('The stored datacenter could not be opened').waitFor();
     network.treat((file) => (isWithheld(file) ? 'refused' : 'passed'));
     await lab.clock.waitFor();
+    // The next step drops the connection, which must not hit the parts that load after the first picture.
+    await page.waitForFunction(() => performance.getEntriesByName('answers prepared').length > 0);
   });
 
   await test.step('the server answers 503 while the copy is made, and the connection drops while Hosts is opened', async () => {

@@ -24,7 +24,7 @@ test('given the console, when the manual is opened and searched, then it shows t
   await test.step('a view and a dialog open their pages', async () => {
     await lab.show('Storage');
     const ofView = await openedBy(() => page.getByRole('link', { name: 'Manual' }).click());
-    await expect(ofView).toHaveURL(/manual\/dashboard\.html#storage$/);
+    await expect(ofView).toHaveURL(/manual\/storage\.html$/);
     await ofView.close();
     await lab.choose('File', /^Start over/);
     const ofDialog = await openedBy(() => page.getByRole('dialog').getByRole('link').click());

@@ -9,7 +9,7 @@ const walk =
     await look(`${name}-index`);
     await page.goto('./manual/rules/nodes.html');
     await look(`${name}-rules`);
-    await page.goto('./manual/dashboard.html');
+    await page.goto('./manual/hosts.html');
     await look(`${name}-picture`);
     await page.goto('./manual/api.html');
     await page.getByRole('searchbox').fill('witness');

@@ -13,16 +13,13 @@ const WITHOUT_SCREEN = [
   'api',
   'command-line',
   'datacenter-files',
-  'drills',
-  'inventory-columns',
-  'inventory-forms',
+  'drill-files',
+  'import-formats',
   'one-file',
   'performance',
-  'picture-layout',
   'prices',
   'stored-formats',
-  'stories',
-  'tables',
+  'story-files',
 ];
 
 const files = readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })

@@ -23,7 +23,7 @@ import { sampleSize } from '../../src/testing/sample-size.ts';
 import { settled } from '../../src/simulation/worker/testing/hand-clock.ts';
 
 const read = (path: string): string => readFileSync(path, 'utf8');
-const MANUAL = ['README.md', ...globSync('docs/{,managing/,rules/}*.md')].map(read).join('\n');
+const MANUAL = ['README.md', ...globSync('docs/{,rules/}*.md')].map(read).join('\n');
 
 /** Returns the groups of each distinct match in the manual. Throws if there is none, so that no test vanishes unnoticed. */
 const shown = (pattern: RegExp): string[][] => {

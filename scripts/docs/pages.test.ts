@@ -20,6 +20,8 @@ const pages = [
   'released/README.md',
   ...WITH_README.map((folder) => `src/${folder}/README.md`),
   'src/testing/README.md',
+  'src/console/view-models/layout/README.md',
+  'bench/README.md',
   'src/principles.md',
   'src/recipes.md',
   'src/simulation/domain/glossary.md',

@@ -100,7 +100,7 @@ describe('the pages', () => {
   });
 
   it.each([
-    ['manual/map.html', 'pictures/overview.png'],
+    ['manual/overview.html', 'pictures/overview.png'],
     ['manual/project/index.html', '../failover.gif'],
   ])('given %s, then %s has its size and links to itself', (page, picture) => {
     expect(built.get(page)).toMatch(
@@ -156,7 +156,7 @@ describe('the search', () => {
     ['force quorum', 'rules/quorum-and-witness.html', 'force-quorum'],
     ['What is the recovery plan?', 'console.html', 'the-recovery-plan'],
     ['EXIT CODE', 'command-line.html', 'exit-codes'],
-    ['two sites', 'two-sites.html', undefined],
+    ['years ahead', 'years-ahead.html', undefined],
   ])('given "%s", then the section with that heading is first', (query, page, anchor) => {
     const [{ passage, isInText }] = found(query);
     expect([passage.page, passage.anchor, isInText]).toEqual([page, anchor, false]);

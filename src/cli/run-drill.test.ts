@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { runLab } from './testing/outside.ts';
 
-const page = readFileSync(new URL('../../docs/drills.md', import.meta.url), 'utf8');
+const page = readFileSync(new URL('../../docs/drill-files.md', import.meta.url), 'utf8');
 const block = (language: string): string => page.split(`\`\`\`${language}\n`)[1].split('\n```')[0];
 const play = (...options: string[]) =>
   runLab(['drill', 'mine.json', ...options], { 'mine.json': block('json') });

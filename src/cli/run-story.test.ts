@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { fileOf } from '../present/story/testing/files.ts';
 import { runLab } from './testing/outside.ts';
 
-const page = readFileSync(new URL('../../docs/stories.md', import.meta.url), 'utf8');
+const page = readFileSync(new URL('../../docs/story-files.md', import.meta.url), 'utf8');
 const block = (language: string): string => page.split(`\`\`\`${language}\n`)[1].split('\n```')[0];
 const play = (story: string, ...options: string[]) =>
   runLab(['story', 'mine/story.json', ...options], {

@@ -93,9 +93,11 @@ describe('the search', () => {
   it('given the title of a page of the manual, then it opens that page in another tab', async () => {
     const open = vi.spyOn(window, 'open').mockReturnValue(null);
     opened(SEARCH);
-    const options = await found('going back in time');
-    fireEvent.click(options.find(({ textContent }) => textContent.startsWith('Manual: Going back'))!);
-    await waitFor(() => expect(open).toHaveBeenCalledWith('manual/going-back.html', '_blank', 'noopener'));
+    const options = await found('stored formats');
+    fireEvent.click(options.find(({ textContent }) => textContent.startsWith('Manual: Stored formats'))!);
+    await waitFor(() =>
+      expect(open).toHaveBeenCalledWith('manual/stored-formats.html', '_blank', 'noopener'),
+    );
   });
 
   const callbacks = {

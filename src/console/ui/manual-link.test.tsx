@@ -8,8 +8,8 @@ afterEach(cleanup);
 const link = () => screen.queryByRole('link', { name: 'Manual' });
 
 it.each([
-  ['Branches', undefined, 'manual/going-back.html#branches'],
-  ['Compare: HVNODE02 loses power', undefined, 'manual/comparing.html'],
+  ['Branches', undefined, 'manual/history.html#branches'],
+  ['Compare: HVNODE02 loses power', undefined, 'manual/compare.html'],
   ['Convert SQL01 to Hyper-V', 'Convert to Hyper-V', 'manual/vmware.html#converting-to-hyper-v'],
   ['Keyboard', undefined, undefined],
 ] as const)('given the title "%s" and the topic %s, then the dialog links to %s', (title, topic, page) => {

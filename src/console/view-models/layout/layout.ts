@@ -1,7 +1,7 @@
 /**
  * The one layout of a datacenter's picture. It turns a structure and a size into boxes, lanes and streets, and reads
  * nothing from the page. From the top: services, waiting lane, work lane with its switches, hosts, quiet line, spare lanes,
- * storage, backup stores. A *street* is the gap left of a host or array, in which a wire runs down to it. See docs/picture-layout.md.
+ * storage, backup stores. A *street* is the gap left of a host or array, in which a wire runs down to it. See console/view-models/layout/README.md.
  */
 import type { ArrayId, HostId, NetworkId } from '../../../simulation/domain/ids.ts';
 import { zoneColumns, type GroupColumns, type ZoneColumns } from './columns.ts';

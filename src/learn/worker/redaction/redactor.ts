@@ -1,4 +1,4 @@
-/** Hides the faults of a drill and their traces in everything that the worker sends. See `docs/hidden-faults.md`. */
+/** Hides the faults of a drill and their traces in everything that the worker sends. See `docs/learn.md`. */
 import type { FromWorker, QueryMessage, ReplyMessage } from '../../../simulation/protocol/messages.ts';
 import type { Port } from '../../../simulation/worker/environment.ts';
 import type { Redactor } from '../../../simulation/worker/redacting-port.ts';

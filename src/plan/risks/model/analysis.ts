@@ -1,6 +1,6 @@
 /**
  * The types of the Risks analysis: which failures a datacenter survives, and which changes fix those that it does not.
- * See docs/weak-points.md.
+ * See docs/risks.md.
  */
 import type { NamesInFiles } from '../../../simulation/domain/import/names-in-files.ts';
 import type { Assumption, AssumptionTopic } from '../../../simulation/domain/import/assumptions.ts';

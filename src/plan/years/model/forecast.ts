@@ -1,4 +1,4 @@
-/** What many years of ordinary failures do to a datacenter, per year. See docs/years.md. */
+/** What many years of ordinary failures do to a datacenter, per year. See docs/years-ahead.md. */
 import type { HourOrigin } from '../../../simulation/domain/business-figures/money.ts';
 import { RATE_NAMES } from '../../../simulation/domain/business-figures/rates.ts';
 import type { Watch } from '../../../lib/watch.ts';

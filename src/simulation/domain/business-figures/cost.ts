@@ -1,4 +1,4 @@
-/** The cost of downtime: lost work, the margin of lost sales, and fixed amounts per hour. See docs/outage-cost.md. */
+/** The cost of downtime: lost work, the margin of lost sales, and fixed amounts per hour. See docs/prices.md. */
 import { localMs } from '../load/curves.ts';
 import { HOUR, type SimMs } from '../units.ts';
 import type { CompanySettings, Money } from './money.ts';

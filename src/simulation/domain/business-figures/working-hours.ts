@@ -1,4 +1,4 @@
-/** A company's own working hours, and how people write them. See docs/outage-cost.md. */
+/** A company's own working hours, and how people write them. See docs/prices.md. */
 import { HOUR, MINUTE, type SimMs } from '../units.ts';
 
 export const WEEKDAYS = ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun'] as const;

@@ -1,4 +1,4 @@
-/** Draws the Map without a browser, and checks the rules of geometry of docs/picture-layout.md. */
+/** Draws the Map without a browser, and checks the rules of geometry of console/view-models/layout/README.md. */
 import type { HostId } from '../../../../simulation/domain/ids.ts';
 import type { UsedService } from '../../../../simulation/domain/services/work.ts';
 import type { DatacenterState } from '../../../store/datacenter-store.ts';

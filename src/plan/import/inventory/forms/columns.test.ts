@@ -23,7 +23,7 @@ it.each(SHEETS)(
 );
 
 it('given the table, then the manual has a row for each sheet with its columns', () => {
-  const page = readFileSync(join(import.meta.dirname, '../../../../../docs/inventory-columns.md'), 'utf8');
+  const page = readFileSync(join(import.meta.dirname, '../../../../../docs/import-formats.md'), 'utf8');
   const rows = SHEETS.map(([name, sheet]) => {
     const unchecked = Object.entries(sheet.unchecked).map(
       ([topic, list]) => `*${CHECK_LABELS[topic as Check] ?? topic}*: ${headingsIn(list).join(', ')}`,

@@ -1,7 +1,7 @@
 /**
  * Lists the exact heading of every column in the sheets that are read from RVTools 3.x to 4.7 and Live Optics. A listed
  * heading is never mistaken for a similar one: `Disk Path` is a folder inside the guest, and `Path` a file on a
- * datastore. The headings come from public exports and from programs that read them; see docs/inventory-columns.md.
+ * datastore. The headings come from public exports and from programs that read them; see docs/import-formats.md.
  */
 import type { Check } from '../../../../simulation/domain/import/evidence.ts';
 

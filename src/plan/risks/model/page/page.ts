@@ -1,4 +1,4 @@
-/** The top of the Risks page for one cluster, on screen and in print. See docs/weak-points.md. */
+/** The top of the Risks page for one cluster, on screen and in print. See docs/risks.md. */
 import { formatQuantity } from '../../../../lib/format/format.ts';
 import { staysDown, type Analysis } from '../analysis.ts';
 import { pageLeadOf, type Lead } from './lead.ts';

@@ -105,7 +105,7 @@ describe('the table of tests', () => {
   });
 
   it('is in the manual, which names each test that does not hold for all versions, or its category', () => {
-    const page = readFileSync(new URL('../../../../../docs/best-practices.md', import.meta.url), 'utf8');
+    const page = readFileSync(new URL('../../../../../docs/validation.md', import.meta.url), 'utf8');
     const missing = all.filter(({ category, name, scope }) => {
       const versions = versionsText(versionsOf(scope));
       const row = page.split('\n').find((line) => line.startsWith(`| ${scope.origin} | ${versions} |`)) ?? '';

@@ -1,4 +1,4 @@
-/** `node scripts/browsers.mjs`: the journey of e2e/browsers in Firefox and WebKit. Arguments go to Playwright's test runner. */
+/** `npm run e2e:browsers`: the journey of e2e/browsers in Firefox and WebKit. Arguments go to Playwright's test runner. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -38,13 +38,13 @@ jobs:
       - run: ${{ matrix.command }}
 
   browsers:
-    name: node scripts/browsers.mjs
+    name: npm run e2e:browsers
     runs-on: ubuntu-24.04
     # The command installs Debian's Firefox and WebKit, which it can do only as root.
-    container: node:24-bookworm
+    container: node:26-bookworm
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - run: node scripts/browsers.mjs
+      - run: npm run e2e:browsers

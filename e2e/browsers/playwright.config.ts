@@ -1,4 +1,4 @@
-/** `node scripts/browsers.mjs`. Playwright only runs the tests: it cannot control the browsers of a distribution. */
+/** `npm run e2e:browsers`. Playwright only runs the tests: it cannot control the browsers of a distribution. */
 import { defineConfig } from '@playwright/test';
 
 export default defineConfig({

@@ -48,15 +48,6 @@ export default defineConfig({
     rolldownOptions: {
       // Plugins build the workers, the still and the manual, and so take most of the time by design.
       checks: { bundlerTimings: false },
-      // Without these two groups, a first visit would request about 60 more files before its first action.
-      output: {
-        codeSplitting: {
-          groups: [
-            { name: 'first', tags: ['$initial'] },
-            { name: 'common', minShareCount: 8 },
-          ],
-        },
-      },
     },
     // `npm run size` has the limits.
     chunkSizeWarningLimit: Infinity,

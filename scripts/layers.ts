@@ -78,7 +78,7 @@ function refuse(file: string, wanted: string): string | undefined {
   const from = layerOf(file);
   if (from === undefined) return `stands in ${posix.dirname(file)}/, which has no place in the table`;
   if (!wanted.startsWith('.')) return refusePackage(from, wanted);
-  if (!/\.(tsx?|mjs|css|json|svg)(\?\w+)?$/.test(wanted)) return `imports ${wanted} without its extension`;
+  if (!/\.(tsx?|mjs|css|json|svg)(\?[\w&]+)?$/.test(wanted)) return `imports ${wanted} without its extension`;
   const target = posix.join(posix.dirname(file), wanted);
   if (isForTests(target)) return `imports ${wanted}, which is for tests`;
   return refuseFolder(file, target) ?? refuseLayer(from, target) ?? refuseNeighbor(file, target);

@@ -1,4 +1,4 @@
-/** Adds the packages of workers to the build's `licenses.md`, in which Vite lists only those of the page. */
+/** Adds the packages of the service worker to the build's `licenses.md`, in which Vite lists only those of its own bundle. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { normalizePath, type Rolldown } from 'vite';

@@ -19,11 +19,10 @@ const SOURCES = {
   'index.html': '<script type="module" src="./page.ts"></script>',
   'src/app/workers/engine.worker.ts': "import { serve } from './roles.ts'; serve();",
   'src/app/workers/roles.ts': `${USES_ENGINE} export const serve = () => import('./later.ts').then(() => rules.pop());`,
-  'src/app/workers/later.ts': `${USES_ENGINE} import { sign } from 'small'; postMessage([rules, sign]);`,
-  'src/simulation/engine/rules.ts': "export const rules = ['text of the engine'];",
-  'node_modules/small/package.json': '{ "name": "small", "version": "1.2.3", "license": "MIT" }',
-  'node_modules/small/index.js': 'export const sign = Date.now();',
-  'node_modules/small/LICENSE': 'Terms of small',
+  'src/app/workers/later.ts': `${USES_ENGINE} postMessage(rules);`,
+  'src/simulation/engine/rules.ts':
+    "import { words } from '../domain/words.ts'; export const rules = ['text of the engine', words];",
+  'src/simulation/domain/words.ts': "export const words = ['text of the domain'];",
   ...Object.fromEntries(
     RUN_IN_THE_PAGE.map((file) => [file, `${USES_ENGINE} export const run = () => rules;`]),
   ),
@@ -33,24 +32,24 @@ const SOURCES = {
 const buildPageWith = async (imported: string): Promise<string> => {
   const root = realpathSync(mkdtempSync(join(tmpdir(), 'shared-engine-')));
   onTestFinished(() => rmSync(root, { recursive: true }));
-  const page = `new Worker(new URL('./src/app/workers/engine.worker.ts', import.meta.url), { type: 'module' });
+  const page = `import url from './src/app/workers/engine.worker.ts?worker&url';
+    import { words } from './src/simulation/domain/words.ts';
+    new Worker(url, { type: 'module', name: words.pop() });
     document.onclick = () => import('./${imported}').then(console.log);`;
   for (const [name, text] of Object.entries({ ...SOURCES, 'page.ts': page })) {
     mkdirSync(dirname(join(root, name)), { recursive: true });
     writeFileSync(join(root, name), text);
   }
-  const license = { fileName: 'licenses.md' };
   await build({
     root,
     configFile: false,
     logLevel: 'silent',
     plugins: [sharedEngine(root)],
-    build: { license },
   });
   return join(root, 'dist');
 };
 
-it('given a page that plays stories, then it imports the one engine, no chunk imports the worker, and its licenses are listed', async () => {
+it('given a page that plays stories, then engine and domain are built once, no chunk imports the worker, and the worker preloads nothing', async () => {
   const dist = await buildPageWith('src/present/story/seekable-run.ts');
   const files = readdirSync(join(dist, 'assets'));
   const nameOf = (file: string) => file.replace(/-[\w-]{8}\.js$/, '');
@@ -58,11 +57,9 @@ it('given a page that plays stories, then it imports the one engine, no chunk im
     files.filter((file) => readFileSync(join(dist, 'assets', file), 'utf8').includes(text)).map(nameOf);
   const mentioning = (name: string) => withText(files.find((file) => nameOf(file) === name)!);
   expect(withText('text of the engine')).toEqual(['simulation']);
-  expect(mentioning('page-seekable-run')).toEqual(['index']);
+  expect(withText('text of the domain')).toEqual(['shared']);
+  expect(withText('__vite__mapDeps')).toEqual(['index']);
   expect(mentioning('engine.worker')).toEqual(['index']);
-  expect(readFileSync(join(dist, 'licenses.md'), 'utf8')).toContain(
-    '## small - 1.2.3 (MIT)\n\nTerms of small',
-  );
 });
 
 it('given a page that imports the engine in another way, then the build fails', async () => {

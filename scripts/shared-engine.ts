@@ -1,93 +1,110 @@
 /**
- * Vite bundles each worker apart from the page, so the page would carry a second copy of the engine. This plugin makes the
- * page's few modules that run the engine into chunks of the worker's bundle, and lets the page import them from there.
- *
- * They bring their own copy of the domain, so the page must not compare their results with a constant by identity.
+ * Vite bundles each worker apart from the page, so the build would have two copies of all that both use: the domain, the
+ * schemas, zod and the engine. This plugin makes the workers' script an entry of the page's bundle instead, and groups
+ * the modules so that no worker loads code of the page.
  */
-import { basename, resolve } from 'node:path';
-import { normalizePath, type Plugin } from 'vite';
-import { addLicenses } from './licenses.ts';
+import { resolve } from 'node:path';
+import { normalizePath, type Plugin, type Rolldown } from 'vite';
 
-const WORKER = 'engine.worker.ts';
+const WORKER = 'src/app/workers/engine.worker.ts';
+const ADDRESS = '\0address-of-the-workers';
 
+/** Only these may load the engine in the page, which stands still while it compiles and runs. */
 export const RUN_IN_THE_PAGE = [
   'src/present/story/seekable-run.ts',
   'src/learn/lesson/progress.ts',
   'src/learn/practice/draw-case.ts',
-  // These need no engine, but the page would carry the schemas and checks of files a second time.
-  'src/simulation/scenario/parse.ts',
-  'src/learn/drill/read.ts',
 ];
 
-/** They save requests. A group takes along all that its module imports, unless an earlier group has it. */
-const GROUPS = [
-  { name: 'simulation', test: /app[\\/]workers[\\/]roles\.ts$/, priority: 3 },
-  // Lets the prompt load the domain without the engine.
-  {
-    name: 'domain',
-    test: /src[\\/](lib|simulation[\\/]domain)[\\/](?!parsing|tables)/,
-    minShareCount: 2,
-    priority: 2,
-  },
-  { name: 'actions-and-queries', test: /engine[\\/]actions-and-queries\.ts$/, priority: 1 },
-];
+/** What the page and the workers both speak. The readers of files are large, and seldom needed. */
+const GENERAL = /src[\\/](lib|simulation[\\/](domain|protocol))[\\/](?!parsing|tables)/;
+
+type Imports = (id: string) => readonly string[];
+
+const reachedFrom = (first: string, importsOf: Imports): Set<string> => {
+  const found = new Set([first]);
+  for (const id of found) for (const imported of importsOf(id)) found.add(imported);
+  return found;
+};
 
 export function sharedEngine(root: string): Plugin {
-  const files = RUN_IN_THE_PAGE.map((file) => resolve(root, file));
-  const chunkNames = Promise.withResolvers<string[]>();
-  const modulesOfWorkers: string[] = [];
+  const idOf = (file: string) => normalizePath(resolve(root, file));
+  /** The modules that the page and a worker load at once, and all that a worker may load. */
+  let [firstOfPage, firstOfWorker, ofWorkers] = [new Set<string>(), new Set<string>(), new Set<string>()];
+  const chunksOfWorkers = new Set<string>();
 
-  const inWorker = (): Plugin => {
-    let chunks: string[] = [];
-    return {
-      name: 'shared-engine:worker',
-      buildStart({ input }) {
-        if (!Object.values(input).some((file) => file.endsWith(WORKER))) return;
-        // Vite starts the worker with the entry whose name comes first in the alphabet.
-        chunks = files.map((id) =>
-          this.emitFile({
-            type: 'chunk',
-            id,
-            name: `page-${basename(id, '.ts')}`,
-            preserveSignature: 'allow-extension',
-          }),
-        );
-      },
-      generateBundle(_, bundle) {
-        modulesOfWorkers.push(
-          ...Object.values(bundle).flatMap((it) => (it.type === 'chunk' ? it.moduleIds : [])),
-        );
-        if (chunks.length > 0) chunkNames.resolve(chunks.map((chunk) => basename(this.getFileName(chunk))));
-      },
-    };
-  };
+  /** They save requests. A group takes along all that its modules import, unless an earlier group has it. */
+  const groups: Rolldown.CodeSplittingGroup[] = [
+    { name: 'shared', test: (id) => firstOfPage.has(id) && ofWorkers.has(id) },
+    { name: 'first', test: (id) => firstOfPage.has(id) },
+    // Lets the page load the domain without the engine.
+    { name: 'basics', test: (id) => firstOfWorker.has(id) && GENERAL.test(id) },
+    { name: 'simulation', test: /app[\\/]workers[\\/]roles\.ts$/ },
+    { name: 'domain', test: (id) => ofWorkers.has(id) && GENERAL.test(id), minShareCount: 2 },
+    { name: 'actions-and-queries', test: /engine[\\/]actions-and-queries\.ts$/ },
+    // It takes nothing along, or a worker would need this chunk.
+    {
+      name: 'common',
+      test: (id) => !ofWorkers.has(id),
+      minShareCount: 8,
+      includeDependenciesRecursively: false,
+    },
+  ];
 
   return {
     name: 'shared-engine',
     apply: 'build',
     enforce: 'pre',
     config: () => ({
-      worker: {
-        format: 'es',
-        plugins: () => [inWorker()],
-        rolldownOptions: { output: { codeSplitting: { groups: GROUPS } } },
+      // Vite announces a failed `import()` on `window`, which a worker lacks.
+      define: { 'window.dispatchEvent': 'globalThis.dispatchEvent' },
+      build: {
+        // Preloading needs a document.
+        modulePreload: {
+          resolveDependencies: (_, files, { hostId }) => (chunksOfWorkers.has(hostId) ? [] : files),
+        },
+        rolldownOptions: { output: { codeSplitting: { groups } } },
       },
     }),
-    resolveId: {
-      filter: { id: files.map((file) => new RegExp(`/${basename(file)}$`)) },
-      async handler(path, importer) {
-        const index = files.indexOf(resolve(importer!, '..', path));
-        return index === -1 ? null : { id: `./${(await chunkNames.promise)[index]}`, external: true };
-      },
+    resolveId: { filter: { id: /engine\.worker\.ts\?worker&url$/ }, handler: () => ADDRESS },
+    load(id) {
+      if (id !== ADDRESS) return null;
+      const chunk = this.emitFile({ type: 'chunk', id: idOf(WORKER), name: 'engine.worker' });
+      return `export default import.meta.ROLLUP_FILE_URL_${chunk};`;
     },
-    moduleParsed({ id, importedIds, dynamicallyImportedIds }) {
-      if (
-        [...importedIds, ...dynamicallyImportedIds].some((imported) =>
-          imported.startsWith(normalizePath(resolve(root, 'src/simulation/engine'))),
-        )
-      )
-        this.error(`${id} brings the engine into the page. Ask the pool, or see scripts/shared-engine.ts.`);
+    buildEnd(error) {
+      if (error) return;
+      const atOnce: Imports = (id) => this.getModuleInfo(id)?.importedIds ?? [];
+      const ever: Imports = (id) => [
+        ...atOnce(id),
+        ...(this.getModuleInfo(id)?.dynamicallyImportedIds ?? []),
+      ];
+      firstOfPage = reachedFrom(idOf('index.html'), atOnce);
+      firstOfWorker = reachedFrom(idOf(WORKER), atOnce);
+      ofWorkers = reachedFrom(idOf(WORKER), ever);
+
+      const allowed = new Set(RUN_IN_THE_PAGE.map(idOf));
+      const engine = idOf('src/simulation/engine');
+      const importer = reachedFrom(idOf('index.html'), (id) => (allowed.has(id) ? [] : ever(id)))
+        .values()
+        .find((id) => !allowed.has(id) && ever(id).some((imported) => imported.startsWith(engine)));
+      if (importer)
+        this.error(
+          `${importer} brings the engine into the page. Ask the pool, or see scripts/shared-engine.ts.`,
+        );
     },
-    generateBundle: { order: 'post', handler: (_, bundle) => addLicenses(bundle, modulesOfWorkers) },
+    generateBundle(_, bundle) {
+      const chunkOf = (file: string) => bundle[file] as Rolldown.OutputChunk;
+      const entry = Object.keys(bundle).find((file) => chunkOf(file).facadeModuleId === idOf(WORKER))!;
+      for (const file of reachedFrom(entry, (it) => [
+        ...chunkOf(it).imports,
+        ...chunkOf(it).dynamicImports,
+      ])) {
+        chunksOfWorkers.add(file);
+        // The bundler's own helpers are in no import graph.
+        const ofPage = chunkOf(file).moduleIds.find((id) => !ofWorkers.has(id) && !id.startsWith('\0'));
+        if (ofPage) this.error(`The workers would load ${ofPage}, a module of the page, with ${file}.`);
+      }
+    },
   };
 }

@@ -243,7 +243,7 @@ test(`given the random faults of the seed "${SEED}", an update and a small quota
   const lowerQuota = await limitQuota(page, network);
   const lab = new Lab(page);
   const isOfPage = (file: string) =>
-    /^($|still\.js|assets\/(index|first|still|rolldown-runtime)-)/.test(file);
+    /^($|still\.js|assets\/(index|shared|still|rolldown-runtime)-)/.test(file);
   // Keyed by file and attempt, so that the order of requests does not matter.
   const attempts = new Map<string, number>();
   const atRandom = (file: string) => {

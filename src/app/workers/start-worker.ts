@@ -1,5 +1,6 @@
 import type { FromWorker, ToWorker } from '../../simulation/protocol/messages.ts';
 import type { StartWorker, WorkerEnd, WorkerEvents } from '../../simulation/worker/client/worker-end.ts';
+import { workerUrl } from './address.ts';
 
 const COULD_NOT_START =
   'The simulation worker could not be started. Reload the page; if that does not help, this browser is too old or blocks web workers.';
@@ -28,7 +29,7 @@ const noWorker = (events: WorkerEvents): WorkerEnd => {
 
 const startDedicated: StartWorker = (events) => {
   try {
-    const worker = new Worker(new URL('./engine.worker.ts', import.meta.url), {
+    const worker = new Worker(workerUrl, {
       type: 'module',
       name: workerName(),
     });
@@ -42,7 +43,7 @@ const startDedicated: StartWorker = (events) => {
 const newShared = (): SharedWorker | null => {
   if (typeof SharedWorker === 'undefined') return null;
   try {
-    return new SharedWorker(new URL('./engine.worker.ts', import.meta.url), {
+    return new SharedWorker(workerUrl, {
       type: 'module',
       name: workerName(),
     });

@@ -2,9 +2,9 @@
 import { wrap } from 'comlink';
 import { Pool, type StartWorker } from '../../lib/workers/pool.ts';
 import { NOT_LOADED, type Service } from '../../lib/workers/service.ts';
+import { workerUrl } from './address.ts';
 
-export const startAs = (role: string): Worker =>
-  new Worker(new URL('./engine.worker.ts', import.meta.url), { type: 'module', name: role });
+export const startAs = (role: string): Worker => new Worker(workerUrl, { type: 'module', name: role });
 
 const start: StartWorker = (onLost) => {
   const worker = startAs('pool');

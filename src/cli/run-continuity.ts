@@ -2,9 +2,10 @@
 import { runToCompletion } from '../lib/slices.ts';
 import { emptyStateOf } from '../plan/continuity/model/empty.ts';
 import { headlineOf } from '../plan/continuity/model/headline.ts';
-import { cellsIn, columnsIn, isMiss } from '../plan/continuity/model/judge.ts';
+import { cellsIn, columnsIn } from '../plan/continuity/model/judge.ts';
+import { isMiss, type ServiceRow } from '../simulation/domain/runbook/judge.ts';
 import { purchaseText } from '../plan/continuity/model/purchase-text.ts';
-import type { Cell, Continuity, ServiceRow } from '../plan/continuity/model/table.ts';
+import type { Cell, Continuity } from '../plan/continuity/model/table.ts';
 import { allowedText, ATTACK_CAVEAT, cellText, columnTitle } from '../plan/continuity/model/text.ts';
 import { continuityOf } from '../plan/continuity/worker/table.ts';
 import type { Scenario } from '../simulation/domain/scenario.ts';

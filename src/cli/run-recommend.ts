@@ -1,7 +1,8 @@
 /** The command `recommend`: the table of Cost, and the cheapest design that meets the targets. */
 
 import { amountText } from '../simulation/domain/business-figures/amount-text.ts';
-import { outcomeTimeText, noteText, targetText } from '../plan/cost/model/cell-text.ts';
+import { outcomeTimeText, noteText } from '../plan/cost/model/cell-text.ts';
+import { targetText } from '../simulation/domain/targets/time-text.ts';
 import { hasNoWayBack } from '../plan/cost/model/table.ts';
 import type { DesignColumn, Recommendation } from '../plan/cost/model/recommend.ts';
 import { PRESETS, TARGET_ROW_LABELS, TARGET_ROWS } from '../simulation/domain/targets/targets.ts';

@@ -4,7 +4,7 @@
  */
 import { useState, type KeyboardEvent, type ReactNode } from 'react';
 import { TARGET_LABELS } from '../../../simulation/domain/targets/stored-targets.ts';
-import { targetText } from '../../cost/model/cell-text.ts';
+import { targetText } from '../../../simulation/domain/targets/time-text.ts';
 import type { DesignColumn, Recommendation } from '../../cost/model/recommend.ts';
 import {
   TARGET_ROW_LABELS,

@@ -1,7 +1,7 @@
 /** Finds the assumptions on which the results depend most. */
 import { cellsOfPlay, columnsIn } from './judge.ts';
 import type { Assumption, Continuity } from './table.ts';
-import { isSameStrike } from './table.ts';
+import { isSameStrike } from '../../../simulation/domain/runbook/strike.ts';
 
 const SHOWN = 5;
 

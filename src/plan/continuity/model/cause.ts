@@ -1,8 +1,10 @@
 /** Says why a service takes as long as it does, or does not come back. */
 import { listed } from '../../../simulation/domain/text/listed.ts';
 import { playOf } from './copies.ts';
-import type { Cell, Continuity, Play, Strike, Wait } from './table.ts';
-import { FAILURE_PHRASES, spanText } from './text.ts';
+import type { Cell, Continuity, Play, Wait } from './table.ts';
+import type { Strike } from '../../../simulation/domain/runbook/strike.ts';
+import { FAILURE_PHRASES } from './text.ts';
+import { spanText } from '../../../simulation/domain/targets/time-text.ts';
 
 export const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 

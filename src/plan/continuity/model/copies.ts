@@ -1,5 +1,6 @@
 /** What each failure does to the copies of a datacenter. */
-import { isSameStrike, type Column, type CopyFate, type CopyRow, type Play, type Strike } from './table.ts';
+import { isSameStrike, type Strike } from '../../../simulation/domain/runbook/strike.ts';
+import type { Column, CopyFate, CopyRow, Play } from './table.ts';
 
 export const FATE_LABELS: Record<CopyFate, string> = {
   survives: 'Survives',

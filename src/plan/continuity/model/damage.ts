@@ -3,7 +3,8 @@ import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import { isLocalDisks } from '../../../simulation/domain/storage/local-disks.ts';
 import { counted } from '../../../simulation/domain/text/listed.ts';
 import { playIn } from './cause.ts';
-import type { Continuity, StepKind, Strike } from './table.ts';
+import type { Continuity, StepKind } from './table.ts';
+import type { Strike } from '../../../simulation/domain/runbook/strike.ts';
 
 export type Damage = {
   title: string;

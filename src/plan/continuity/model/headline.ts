@@ -3,11 +3,14 @@ import { FAILURE_KINDS } from '../../../simulation/domain/runbook/runbook.ts';
 import { amountText } from '../../../simulation/domain/business-figures/amount-text.ts';
 import { counted, listed } from '../../../simulation/domain/text/listed.ts';
 import { capitalized, causeOf, noCopyCause } from './cause.ts';
-import { cellsIn, columnsIn, harmMs, isMiss, weightOf, worstFirst } from './judge.ts';
+import { cellsIn, columnsIn, worstFirst } from './judge.ts';
+import { harmMs, isMiss, weightOf } from '../../../simulation/domain/runbook/judge.ts';
 import { gainOf } from './purchase-text.ts';
 import { failuresWorstFirst } from './rows.ts';
-import type { Cell, Column, Continuity, Strike } from './table.ts';
-import { downtimeText, FAILURE_PHRASES, limitText, spanText } from './text.ts';
+import type { Cell, Column, Continuity } from './table.ts';
+import type { Strike } from '../../../simulation/domain/runbook/strike.ts';
+import { downtimeText, FAILURE_PHRASES } from './text.ts';
+import { limitText, spanText } from '../../../simulation/domain/targets/time-text.ts';
 
 const lacksCopy = ({ verdict }: Cell): boolean => verdict === 'noCopy';
 

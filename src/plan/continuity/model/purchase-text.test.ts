@@ -1,8 +1,7 @@
 import { expect, it } from 'vitest';
 import { DAY, HOUR } from '../../../simulation/domain/units.ts';
-import { cellOf } from './judge.ts';
+import { cellOf, type ServiceRow } from '../../../simulation/domain/runbook/judge.ts';
 import { gainOf } from './purchase-text.ts';
-import type { ServiceRow } from './table.ts';
 
 const site = { downtimeMs: 4 * HOUR, lostWorkMs: DAY };
 const ROW: ServiceRow = {

@@ -1,7 +1,8 @@
 /** A purchase in one heading and one sentence. */
 import { amountText } from '../../../simulation/domain/business-figures/amount-text.ts';
 import type { Continuity, Purchase } from './table.ts';
-import { downtimeText, FAILURE_PHRASES, spanText } from './text.ts';
+import { downtimeText, FAILURE_PHRASES } from './text.ts';
+import { spanText } from '../../../simulation/domain/targets/time-text.ts';
 import type { SimMs } from '../../../simulation/domain/units.ts';
 
 /** Returns the share of a missed time that a purchase saves. */

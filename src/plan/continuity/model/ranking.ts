@@ -2,8 +2,9 @@
 import { same } from '../../../lib/same.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 import type { SimMs } from '../../../simulation/domain/units.ts';
-import { cellsIn, harmMs, isMiss, SEVERITY, weightOf } from './judge.ts';
-import type { Continuity, Purchase, ServiceRow } from './table.ts';
+import { cellsIn, SEVERITY } from './judge.ts';
+import { harmMs, isMiss, weightOf, type ServiceRow } from '../../../simulation/domain/runbook/judge.ts';
+import type { Continuity, Purchase } from './table.ts';
 import { cellText } from './text.ts';
 
 type Change = Purchase['changes'][number];

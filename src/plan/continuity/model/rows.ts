@@ -1,6 +1,7 @@
 /** What to show first of a table that is too large for its place. */
 import type { FailureKind } from '../../../simulation/domain/runbook/runbook.ts';
-import { columnsIn, harmMs, SEVERITY, weightOf, worseFailureFirst, worstFirst } from './judge.ts';
+import { columnsIn, SEVERITY, worstFirst } from './judge.ts';
+import { harmMs, weightOf, worseFailureFirst } from '../../../simulation/domain/runbook/judge.ts';
 import type { Cell, Continuity } from './table.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 

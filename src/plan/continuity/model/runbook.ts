@@ -11,10 +11,12 @@ import { counted } from '../../../simulation/domain/text/listed.ts';
 import { MINUTE, type SimMs } from '../../../simulation/domain/units.ts';
 import { causeOf, playIn } from './cause.ts';
 import { strandedText, type Headline } from './headline.ts';
-import { cellsOfPlay, isMiss, worstFirst } from './judge.ts';
+import { cellsOfPlay, worstFirst } from './judge.ts';
+import { isMiss } from '../../../simulation/domain/runbook/judge.ts';
 import { foldedSteps } from './step-text.ts';
-import { isSameStrike, type Cell, type Continuity, type Play, type Purchase, type Strike } from './table.ts';
-import { ATTACK_CAVEAT, downtimeText, FAILURE_PHRASES, RESTORE_CAVEAT, strikeTitle } from './text.ts';
+import { isSameStrike, type Strike, strikeTitle } from '../../../simulation/domain/runbook/strike.ts';
+import type { Cell, Continuity, Play, Purchase } from './table.ts';
+import { ATTACK_CAVEAT, downtimeText, FAILURE_PHRASES, RESTORE_CAVEAT } from './text.ts';
 
 /** Times count from the failure. */
 export type RunbookStep = {

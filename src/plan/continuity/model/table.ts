@@ -3,25 +3,8 @@ import type { FailureKind, StepRole } from '../../../simulation/domain/runbook/r
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import type { SimMs } from '../../../simulation/domain/units.ts';
 import type { Watch } from '../../../lib/watch.ts';
-
-/** A failure of one host, array or site, by its name. null: the attack, or the fire in a datacenter without sites. */
-export type Strike = { failure: FailureKind; subject: string | null };
-
-export const isSameStrike = (a: Strike, b: Strike): boolean =>
-  a.failure === b.failure && a.subject === b.subject;
-
-/** null: anything is allowed. */
-export type Allowed = { downtimeMs: SimMs | null; lostWorkMs: SimMs | null };
-
-export type ServiceRow = {
-  name: string;
-  /** Its own targets, or else those of Cost, which differ between failures. */
-  allowed: Record<FailureKind, Allowed>;
-  targetsFrom: 'own' | 'cost' | 'none';
-  costPerHour: number;
-  /** It stands for the machines that belong to no service. */
-  isPlaceholder?: boolean;
-};
+import type { Strike } from '../../../simulation/domain/runbook/strike.ts';
+import type { JudgedHarm, ServiceHarm, ServiceRow } from '../../../simulation/domain/runbook/judge.ts';
 
 /** What a service waits for longest. */
 export type Wait =
@@ -35,28 +18,14 @@ export type Wait =
   | 'noCopy'
   | 'staysDown';
 
-export type ServiceResult = {
-  /** null: it does not come back. */
-  downtimeMs: SimMs | null;
-  /** At the worst moment, just before the next copy. null: no copy survives. 0 after a crash: only unsaved work. */
-  lostWorkMs: SimMs | null;
+export type ServiceResult = ServiceHarm & {
   waitsFor: Wait;
   /** The last of its machines to come back. */
   lastMachine: string | null;
 };
 
-/** `unjudged`: the service has no target for this failure. `noCopy` is a miss, with or without targets. */
-export type Verdict = 'met' | 'missed' | 'noCopy' | 'unjudged';
-
 /** The worst that any failure of a kind does to a service. `strike` is that failure. */
-export type Cell = ServiceResult & {
-  service: string;
-  failure: FailureKind;
-  strike: Strike;
-  allowed: Allowed;
-  verdict: Verdict;
-  misses: { downtime: boolean; lostWork: boolean };
-};
+export type Cell = JudgedHarm<ServiceResult>;
 
 export type StepKind =
   | 'restart'

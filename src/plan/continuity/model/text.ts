@@ -1,15 +1,10 @@
 /** The words of the table, for the screen, the paper, the talk and the command line. */
 import { FAILURE_KINDS, type FailureKind } from '../../../simulation/domain/runbook/runbook.ts';
-import { DAY, HOUR, MINUTE, type SimMs } from '../../../simulation/domain/units.ts';
-import { roundedTimeText, targetText } from '../../cost/model/cell-text.ts';
-import { isSameStrike, type Cell, type Column, type ServiceRow, type Strike, type Wait } from './table.ts';
-
-/** Keeps the hours beside days, because the restores that follow a long wait differ only in those. */
-export const spanText = (ms: SimMs, round = Math.round): string => {
-  if (ms < 2 * DAY) return roundedTimeText(ms);
-  const hours = round(ms / HOUR);
-  return `${Math.floor(hours / 24)} days${hours % 24 > 0 ? ` ${hours % 24} h` : ''}`;
-};
+import { HOUR } from '../../../simulation/domain/units.ts';
+import { spanText, limitText } from '../../../simulation/domain/targets/time-text.ts';
+import { isSameStrike, FAILURE_TITLES, strikeTitle } from '../../../simulation/domain/runbook/strike.ts';
+import type { Cell, Column, Wait } from './table.ts';
+import type { ServiceRow } from '../../../simulation/domain/runbook/judge.ts';
 
 /** For the middle of a sentence: `after ${…}`. */
 export const FAILURE_PHRASES: Record<FailureKind, string> = {
@@ -19,26 +14,12 @@ export const FAILURE_PHRASES: Record<FailureKind, string> = {
   ransomware: 'ransomware',
 };
 
-const TITLES: Record<FailureKind, string> = {
-  host: 'A host fails',
-  array: 'Storage is destroyed',
-  site: 'Fire',
-  ransomware: 'Ransomware',
-};
-
-export const strikeTitle = ({ failure, subject }: Strike): string => {
-  if (subject === null) return TITLES[failure];
-  return failure === 'site'
-    ? `Fire in ${subject}`
-    : `${subject} ${failure === 'host' ? 'fails' : 'is destroyed'}`;
-};
-
 /** Names the array or site only if every cell is about it. */
 export const columnTitle = (column: Column | FailureKind): string => {
-  if (typeof column === 'string') return TITLES[column];
+  if (typeof column === 'string') return FAILURE_TITLES[column];
   const { failure, worst, cells } = column;
   const isOfOne = worst !== null && cells.every(({ strike }) => isSameStrike(strike, worst));
-  return isOfOne && failure !== 'host' ? strikeTitle(worst) : TITLES[failure];
+  return isOfOne && failure !== 'host' ? strikeTitle(worst) : FAILURE_TITLES[failure];
 };
 
 const ASSUMED_WAITS: ReadonlySet<Wait> = new Set(['hardware', 'containment', 'installation']);
@@ -66,8 +47,6 @@ export const cellText = (cell: Cell, row: ServiceRow): { time: string; loss: str
   if (cell.downtimeMs === null) return { time: 'Stays down', loss };
   return { time: cell.downtimeMs === 0 ? 'No downtime' : downtimeText(cell), loss };
 };
-
-export const limitText = (ms: SimMs): string => (ms === 0 ? '0 min' : targetText(ms / MINUTE));
 
 /** The targets of Cost differ between failures, so they are shown as a range. */
 export const allowedText = ({ allowed }: ServiceRow): { time: string; loss: string | null } => {

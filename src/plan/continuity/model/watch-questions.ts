@@ -2,7 +2,7 @@
 import type { PaceLeg } from '../../../simulation/domain/film/pace.ts';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import type { SimMs } from '../../../simulation/domain/units.ts';
-import type { Strike } from './table.ts';
+import type { Strike } from '../../../simulation/domain/runbook/strike.ts';
 
 export type WatchQuestions = {
   /** `down` counts the unavailable machines in equal intervals. */

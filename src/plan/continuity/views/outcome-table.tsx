@@ -4,8 +4,9 @@ import { Icon, type IconName } from '../../../console/ui/controls/icons.tsx';
 import { LinkButton } from '../../../console/ui/controls/link-button.tsx';
 import type { FailureKind } from '../../../simulation/domain/runbook/runbook.ts';
 import { worstRows } from '../model/rows.ts';
-import type { Cell, Continuity, Purchase, Strike } from '../model/table.ts';
-import { allowedText, columnTitle, strikeTitle } from '../model/text.ts';
+import type { Cell, Continuity, Purchase } from '../model/table.ts';
+import { type Strike, strikeTitle } from '../../../simulation/domain/runbook/strike.ts';
+import { allowedText, columnTitle } from '../model/text.ts';
 import { ChangedOutcome, Outcome } from './outcome.tsx';
 
 const ICONS: Record<FailureKind, IconName> = {

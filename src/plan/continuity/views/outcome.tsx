@@ -1,6 +1,7 @@
 /** One cell of the table: the time until a service is back, and the work that it loses. */
 import { Icon } from '../../../console/ui/controls/icons.tsx';
-import type { Cell, ServiceRow, Verdict } from '../model/table.ts';
+import type { Cell } from '../model/table.ts';
+import type { ServiceRow, Verdict } from '../../../simulation/domain/runbook/judge.ts';
 import { cellText } from '../model/text.ts';
 
 const VERDICTS: Record<Verdict, { icon: 'check' | 'warning'; title: string } | null> = {

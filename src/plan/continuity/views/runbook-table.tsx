@@ -4,7 +4,7 @@ import { useIsColumn } from '../../../console/ui/layout/column.ts';
 import { contactOf, withOwner, withPhone } from '../../../simulation/domain/runbook/edits.ts';
 import type { OwnRunbook, StepRole } from '../../../simulation/domain/runbook/runbook.ts';
 import type { RunbookStep } from '../model/runbook.ts';
-import { spanText } from '../model/text.ts';
+import { spanText } from '../../../simulation/domain/targets/time-text.ts';
 import { InPlaceField } from './in-place-field.tsx';
 import { axisOf } from '../model/axis.ts';
 import { AxisLabels, isLate, StepBar, stepResultOf } from './step-bar.tsx';

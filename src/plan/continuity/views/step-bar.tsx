@@ -1,7 +1,8 @@
 /** A step of a runbook on its time axis, with the services that return at its end. */
-import { isMiss } from '../model/judge.ts';
+import { isMiss } from '../../../simulation/domain/runbook/judge.ts';
 import type { RunbookStep } from '../model/runbook.ts';
-import { downtimeText, spanText } from '../model/text.ts';
+import { downtimeText } from '../model/text.ts';
+import { spanText } from '../../../simulation/domain/targets/time-text.ts';
 import type { RunbookAxis } from '../model/axis.ts';
 import './step-bar.css';
 

@@ -1,6 +1,7 @@
 /** Keeps the open runbook in the address, as `tab=site` or `tab=site:Warehouse`. */
 import { FAILURE_KINDS } from '../../../simulation/domain/runbook/runbook.ts';
-import type { Continuity, Strike } from '../model/table.ts';
+import type { Continuity } from '../model/table.ts';
+import type { Strike } from '../../../simulation/domain/runbook/strike.ts';
 
 export const strikeTab = ({ failure, subject }: Strike): string =>
   subject === null ? failure : `${failure}:${subject}`;

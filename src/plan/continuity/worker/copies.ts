@@ -10,7 +10,7 @@ import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { holdsWork } from '../../../simulation/engine/manage/recovery/way-back.ts';
 import { hostsAtLocation, serverName } from '../../../simulation/engine/manage/replica/ends.ts';
 import type { CopyFate, CopyRow } from '../model/table.ts';
-import { limitText } from '../model/text.ts';
+import { limitText } from '../../../simulation/domain/targets/time-text.ts';
 
 type Machine = World['vms'][string];
 type Fates = DisasterOutcome['copies'];

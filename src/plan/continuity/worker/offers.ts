@@ -14,10 +14,10 @@ import { counted } from '../../../simulation/domain/text/listed.ts';
 import { can, newestVersionOf } from '../../../simulation/domain/versions/versions.ts';
 import { parseScenario } from '../../../simulation/scenario/parse.ts';
 import { toFile } from '../../../simulation/scenario/to-file.ts';
-import { freeName } from '../../../simulation/what-if/changes/edit.ts';
+import { freeName } from '../../../simulation/domain/setup/free-name.ts';
 import { replicateToHost } from '../../../simulation/what-if/changes/replica-site.ts';
 import type { PriceLine, Purchase, PurchaseKind } from '../model/table.ts';
-import { withServices } from './services.ts';
+import { withServices } from '../../../simulation/domain/runbook/rows.ts';
 
 export type Offer = Pick<Purchase, 'kind' | 'title' | 'price' | 'perYear' | 'lines' | 'setup'>;
 

@@ -9,8 +9,8 @@ import type { PlayedDisaster } from '../../../simulation/engine/answers/recovery
 import { figuresIn } from '../../../simulation/engine/business/figures/figures.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import type { Assumption, PlayedStep, StepKind } from '../model/table.ts';
-import { limitText } from '../model/text.ts';
-import type { StagedFailure } from './stage.ts';
+import { limitText } from '../../../simulation/domain/targets/time-text.ts';
+import type { StagedFailure } from '../../../simulation/replay/play/failures/stage.ts';
 import { recoveryTime } from '../../../simulation/domain/backup/recovery-times.ts';
 
 const ASSUMPTIONS = {

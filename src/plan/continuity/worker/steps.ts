@@ -10,9 +10,10 @@ import { presentServices } from '../../../simulation/engine/business/services/de
 import { eventsSince } from '../../../simulation/engine/kernel/history.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { machineStepText, type MachineStepKind } from '../model/step-text.ts';
-import type { Assumption, PlayedStep, ServiceRow, StepKind, Wait } from '../model/table.ts';
+import type { Assumption, PlayedStep, StepKind, Wait } from '../model/table.ts';
+import type { ServiceRow } from '../../../simulation/domain/runbook/judge.ts';
 import { assumptionOf, isFailover, phasesOf } from './phases.ts';
-import type { StagedFailure } from './stage.ts';
+import type { StagedFailure } from '../../../simulation/replay/play/failures/stage.ts';
 import type { PlanStep } from '../../../simulation/domain/outages/recovery-plan.ts';
 
 /** The work that brought one machine back. Times count from the failure. */

@@ -6,23 +6,16 @@ import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { backupMB } from '../../../simulation/engine/manage/backup/work.ts';
 import { decidingAssumptions } from '../model/assumptions.ts';
-import { cellsIn, columnOf, isMiss } from '../model/judge.ts';
+import { cellsIn, columnOf } from '../model/judge.ts';
+import { isMiss, type ServiceRow } from '../../../simulation/domain/runbook/judge.ts';
 import { betterPurchaseFirst, meritOf, type Merit } from '../model/ranking.ts';
-import type {
-  Column,
-  Continuity,
-  ContinuityJob,
-  Play,
-  Purchase,
-  PurchaseKind,
-  ServiceRow,
-} from '../model/table.ts';
+import type { Column, Continuity, ContinuityJob, Play, Purchase, PurchaseKind } from '../model/table.ts';
 import { copyRowsOf, unprotectedIn } from './copies.ts';
 import { offerFor, PURCHASE_KINDS } from './offers.ts';
 import { playFailure } from './play.ts';
-import { failuresIn, worldFor } from './stage.ts';
+import { failuresIn, worldFor } from '../../../simulation/replay/play/failures/stage.ts';
 import { caveatsOf } from './caveats.ts';
-import { rowsOf } from './services.ts';
+import { rowsOf } from '../../../simulation/domain/runbook/rows.ts';
 
 const MAX_PURCHASES = 3;
 

@@ -1,35 +1,9 @@
 /** Formats targets and outcomes for screens, papers and the command line. */
 
 import { formatQuantity } from '../../../lib/format/format.ts';
-import { DAY, HOUR, MINUTE, SECOND, type SimMs } from '../../../simulation/domain/units.ts';
+import type { SimMs } from '../../../simulation/domain/units.ts';
 import { type FailureKind, type FailureOutcome, NO_WAY_BACK } from './table.ts';
-
-/** Never rounds down to a whole number, which could look like the target that the time misses. */
-const rounded = (ms: SimMs): [count: number, unit: SimMs, name: string] => {
-  if (ms <= 59 * SECOND) return [Math.ceil(ms / SECOND), SECOND, 's'];
-  if (ms <= 59 * MINUTE) return [Math.ceil(ms / MINUTE), MINUTE, 'min'];
-  const tenths = (unit: SimMs) => (ms % unit < unit / 10 ? Math.ceil : Math.round)((10 * ms) / unit) / 10;
-  return ms < 2 * DAY ? [tenths(HOUR), HOUR, 'h'] : [tenths(DAY), DAY, 'days'];
-};
-
-/** `40 s`, `7 min`, `5.5 h`, `10 days`. */
-export const roundedTimeText = (ms: SimMs): string => {
-  const [count, , name] = rounded(ms);
-  return `${count} ${name}`;
-};
-
-/** The time that `roundedTimeText` prints. */
-export const printedMs = (ms: SimMs): SimMs => {
-  const [count, unit] = rounded(ms);
-  return count * unit;
-};
-
-export const targetText = (minutes: number | null): string => {
-  if (minutes === null) return 'Accept';
-  if (minutes === 0) return 'Zero';
-  const ms = minutes * MINUTE;
-  return ms % DAY === 0 ? formatQuantity(ms / DAY, 'day') : roundedTimeText(ms);
-};
+import { roundedTimeText } from '../../../simulation/domain/targets/time-text.ts';
 
 /** `None`, `7 min`, `~9 h`, `No way back` or `Unknown`. In a sentence, pass `about ` to replace the "~". */
 export const outcomeTimeText = ({ downtimeMs, assumed }: FailureOutcome, about = '~'): string => {

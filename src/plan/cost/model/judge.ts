@@ -8,7 +8,7 @@ import {
   targetFor,
   type AppliedTarget,
 } from '../../../simulation/domain/targets/own-targets.ts';
-import { targetText } from './cell-text.ts';
+import { targetText } from '../../../simulation/domain/targets/time-text.ts';
 
 /** `unknown` counts as missed. Without targets, everything is `accepted`. */
 export type TargetStatus = 'met' | 'missed' | 'unknown' | 'accepted';

@@ -6,7 +6,8 @@ import { termText } from '../../../simulation/domain/business-figures/plan-text.
 
 import { capitalizeFirst } from '../../risks/model/page/wording.ts';
 import { designPhraseOf, rivalOf, saferIn } from './alternatives.ts';
-import { noWayBackText, outcomeTimeText, roundedTimeText } from './cell-text.ts';
+import { noWayBackText, outcomeTimeText } from './cell-text.ts';
+import { roundedTimeText } from '../../../simulation/domain/targets/time-text.ts';
 import { fallbackFor } from './conditions.ts';
 import { type DesignColumn, type Recommendation } from './recommend.ts';
 import { retainingText } from './replacing.ts';

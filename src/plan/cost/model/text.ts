@@ -6,7 +6,8 @@ import { amountText, roughText } from '../../../simulation/domain/business-figur
 import { termText } from '../../../simulation/domain/business-figures/plan-text.ts';
 import { listed } from '../../../simulation/domain/text/listed.ts';
 import { designPhraseOf, rivalOf, worstMissedCell } from './alternatives.ts';
-import { outcomeTimeText, FAILURE_PHRASES, noWayBackText, targetText, roundedTimeText } from './cell-text.ts';
+import { outcomeTimeText, FAILURE_PHRASES, noWayBackText } from './cell-text.ts';
+import { targetText, roundedTimeText } from '../../../simulation/domain/targets/time-text.ts';
 import type { JudgedOutcome } from './judge.ts';
 import { retainedHostsText, stepsText } from './names.ts';
 import { findOutFor, orderHeadline, orderSteps, unjudgedHostsText, type OrderStep } from './order.ts';

@@ -4,7 +4,8 @@
  */
 import type { ReactNode } from 'react';
 import { FIGURES } from '../../../simulation/domain/business-figures/figures.ts';
-import { lostWorkSentence, noWayBackText, outcomeTimeText, roundedTimeText } from '../model/cell-text.ts';
+import { lostWorkSentence, noWayBackText, outcomeTimeText } from '../model/cell-text.ts';
+import { roundedTimeText } from '../../../simulation/domain/targets/time-text.ts';
 import type { DesignColumn } from '../model/recommend.ts';
 import { hasNoWayBack, targetRowOf, type DesignCandidate, type FailureOutcome } from '../model/table.ts';
 import { TARGET_ROW_LABELS } from '../../../simulation/domain/targets/targets.ts';

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { useRunAction } from '../../../console/api-hooks/run-action.tsx';
 import type { ActionArgs } from '../../../simulation/domain/actions.ts';
 import { TARGET_LABELS } from '../../../simulation/domain/targets/stored-targets.ts';
-import { targetText } from '../model/cell-text.ts';
+import { targetText } from '../../../simulation/domain/targets/time-text.ts';
 import {
   PRESET_NAMES,
   presetOf,

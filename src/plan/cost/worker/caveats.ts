@@ -8,7 +8,7 @@ import { OS_NAMES } from '../../../simulation/domain/versions/cluster-os.ts';
 import { type EvidenceTopic, PRODUCTS } from '../../../simulation/domain/import/evidence.ts';
 import { designShapeOf } from '../../../simulation/domain/business-figures/designs.ts';
 import type { ChangeKind } from '../../../simulation/domain/replay/changes.ts';
-import { roundedTimeText } from '../model/cell-text.ts';
+import { roundedTimeText } from '../../../simulation/domain/targets/time-text.ts';
 import { VSPHERE_REPLICATION_MS } from '../model/platforms.ts';
 import { type ClusterRow, regroupingsOf } from '../model/table.ts';
 import { listed } from '../../../simulation/domain/text/listed.ts';

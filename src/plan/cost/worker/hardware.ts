@@ -18,7 +18,7 @@ import { defaultSettings } from '../../../simulation/engine/build/clusters.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 import { asArray } from '../../../simulation/scenario/pools.ts';
-import { freeName } from '../../../simulation/what-if/changes/edit.ts';
+import { freeName } from '../../../simulation/domain/setup/free-name.ts';
 import type { OwnNames } from './own-names.ts';
 import type { WorkloadVm } from './machines.ts';
 import {

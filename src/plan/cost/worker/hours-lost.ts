@@ -17,7 +17,7 @@ import {
 import { exposuresIn } from '../../../simulation/engine/business/figures/if-down.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
-import { printedMs } from '../model/cell-text.ts';
+import { printedMs } from '../../../simulation/domain/targets/time-text.ts';
 
 type Down = { vm: VmId; ms: SimMs };
 

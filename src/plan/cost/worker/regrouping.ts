@@ -22,7 +22,7 @@ import { sumOf, sum } from '../../../lib/format/numbers.ts';
 import { parseScenario } from '../../../simulation/scenario/parse.ts';
 import { asArray } from '../../../simulation/scenario/pools.ts';
 import { toFile } from '../../../simulation/scenario/to-file.ts';
-import { freeName } from '../../../simulation/what-if/changes/edit.ts';
+import { freeName } from '../../../simulation/domain/setup/free-name.ts';
 import { isInService, moveMachines, forget } from '../../../simulation/what-if/changes/one-node-less.ts';
 import type { Baseline } from './baseline.ts';
 import { localClustersIn } from './local-machines.ts';

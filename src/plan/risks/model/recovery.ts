@@ -2,7 +2,7 @@
 import { listed } from '../../../simulation/domain/text/listed.ts';
 import type { SimMs } from '../../../simulation/domain/units.ts';
 import { formatQuantity } from '../../../lib/format/format.ts';
-import { roundedTimeText } from '../../cost/model/cell-text.ts';
+import { roundedTimeText } from '../../../simulation/domain/targets/time-text.ts';
 
 /**
  * `downtimeMs` is null if it does not come back. `lostWorkMs` is that of the worst moment, just before the next copy, and

@@ -14,8 +14,9 @@ import { sumOf } from '../../../lib/format/numbers.ts';
 import { parseScenario } from '../../../simulation/scenario/parse.ts';
 import { toFile } from '../../../simulation/scenario/to-file.ts';
 import { applyAfterFixes } from '../../../simulation/what-if/changes/apply.ts';
-import { freeName } from '../../../simulation/what-if/changes/edit.ts';
-import { OF_MACHINES, assumptionsOf, importEvidenceIn, isFaultOf } from './imported.ts';
+import { freeName } from '../../../simulation/domain/setup/free-name.ts';
+import { OF_MACHINES, assumptionsOf, importEvidenceIn } from './imported.ts';
+import { isFaultOf } from '../../../simulation/domain/import/found-faults.ts';
 
 type Design = Scenario & { assumptions: Assumption[]; evidence: ImportEvidence[] };
 

@@ -4,7 +4,7 @@ import { shareServerOf } from '../../../simulation/domain/clusters/witness-share
 import { sentences } from '../../../simulation/domain/diagnosis/wording.ts';
 import type { ImportEvidence, EvidenceTopic } from '../../../simulation/domain/import/evidence.ts';
 import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
-import type { Scenario, TimedAction } from '../../../simulation/domain/scenario.ts';
+import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import { MINUTE, type SimMs } from '../../../simulation/domain/units.ts';
 import type { FailureCase, ImportFindings, DownReason } from '../model/analysis.ts';
 import { someText } from '../model/evidence-text.ts';
@@ -13,21 +13,10 @@ import { timedActionsOf } from '../../../simulation/engine/random-faults.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 import type { SavedAction } from '../../../simulation/protocol/saved.ts';
 import { changedClustersIn } from './changed-clusters.ts';
+import { isFaultOf, WITNESS_FAULTS } from '../../../simulation/domain/import/found-faults.ts';
 
 export type Origins = Pick<Scenario, 'assumptions' | 'evidence'> &
   Partial<Pick<Scenario, 'vms' | 'applied' | 'hosts' | 'namesInFiles'>>;
-
-const WITNESS_FAULTS: readonly string[] = ['witnessDiskFail', 'witnessShareDown', 'cloudKeyChanged'];
-
-/** Whether a timed action gives the datacenter the fault that this evidence is about. */
-export const isFaultOf = ({ topic, cluster, hosts = [] }: ImportEvidence, action: TimedAction): boolean => {
-  if (action.do !== 'injectFault' || action.at !== 0) return false;
-  if (topic === 'witness-failed') return WITNESS_FAULTS.includes(action.fault) && action.cluster === cluster;
-  return topic === 'dead-path' && action.fault === 'storagePathLoss' && hosts.includes(String(action.host));
-};
-
-export const foundFaults = ({ orders, evidence = [] }: Scenario): TimedAction[] =>
-  orders.filter((action) => evidence.some((it) => isFaultOf(it, action)));
 
 /** Actions that affect no failover. */
 const OF_NO_FAILOVER =

@@ -6,7 +6,7 @@ import { shownChecksum } from '../../../simulation/engine/kernel/shown-checksum.
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { storedForm } from '../../../simulation/engine/stored/form.ts';
 import { toFile } from '../../../simulation/scenario/to-file.ts';
-import { foundFaults } from './imported.ts';
+import { foundFaults } from '../../../simulation/domain/import/found-faults.ts';
 
 /** `actions` have led from the file to `world`. */
 export const savedOf = (

@@ -14,7 +14,8 @@ import { setupOf } from '../../../simulation/replay/setup/setup-of.ts';
 import type { History } from '../../../simulation/what-if/history.ts';
 import { atRest } from '../../years/worker/at-rest.ts';
 import { isOutOfRepair } from './broken.ts';
-import { foundFaults, importedIn, isFaultOf } from './imported.ts';
+import { foundFaults, isFaultOf } from '../../../simulation/domain/import/found-faults.ts';
+import { importedIn } from './imported.ts';
 
 /** A datacenter as it is now, and the history that led to it. */
 export type OpenedDatacenter = { history: History; world: World };

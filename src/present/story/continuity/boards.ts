@@ -2,7 +2,8 @@
 import { gainsDowntime } from '../../../plan/continuity/model/purchase-text.ts';
 import { formatCount, formatQuantity } from '../../../lib/format/format.ts';
 import { capitalized } from '../../../plan/continuity/model/cause.ts';
-import { columnsIn, isMiss } from '../../../plan/continuity/model/judge.ts';
+import { columnsIn } from '../../../plan/continuity/model/judge.ts';
+import { isMiss } from '../../../simulation/domain/runbook/judge.ts';
 import { worstRows } from '../../../plan/continuity/model/rows.ts';
 import type { Cell, Continuity, Purchase } from '../../../plan/continuity/model/table.ts';
 import { cellText, columnTitle, downtimeText } from '../../../plan/continuity/model/text.ts';

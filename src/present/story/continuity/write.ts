@@ -5,19 +5,10 @@ import { headlineOf, paperLeadOf } from '../../../plan/continuity/model/headline
 import { cellsIn, cellsOfPlay } from '../../../plan/continuity/model/judge.ts';
 import { gainOf, gainsDowntime, purchaseText } from '../../../plan/continuity/model/purchase-text.ts';
 import { runbookOf } from '../../../plan/continuity/model/runbook.ts';
-import {
-  isSameStrike,
-  type Continuity,
-  type Purchase,
-  type Strike,
-} from '../../../plan/continuity/model/table.ts';
-import {
-  ATTACK_CAVEAT,
-  columnTitle,
-  downtimeText,
-  spanText,
-  strikeTitle,
-} from '../../../plan/continuity/model/text.ts';
+import { isSameStrike, type Strike, strikeTitle } from '../../../simulation/domain/runbook/strike.ts';
+import type { Continuity, Purchase } from '../../../plan/continuity/model/table.ts';
+import { ATTACK_CAVEAT, columnTitle, downtimeText } from '../../../plan/continuity/model/text.ts';
+import { spanText } from '../../../simulation/domain/targets/time-text.ts';
 import { STORY_FORMAT } from '../../../simulation/scenario/file-kind.ts';
 import { fixed, MAX_SENTENCE, MAX_TITLE, notes } from '../beat-texts.ts';
 import type { StoryInput } from '../schema.ts';

@@ -5,7 +5,7 @@
 import { planSetupOf } from '../../../plan/risks/worker/setup.ts';
 import { jobOf } from '../../../plan/cost/worker/open.ts';
 import { patch } from '../../../plan/cost/worker/patching.ts';
-import { foundFaults } from '../../../plan/risks/worker/imported.ts';
+import { foundFaults } from '../../../simulation/domain/import/found-faults.ts';
 import { openForAnalysis } from '../../../plan/risks/worker/open.ts';
 import { Testbed } from '../../../plan/risks/worker/testbed.ts';
 import { waitsForRepair } from '../../../plan/cost/model/remaining.ts';

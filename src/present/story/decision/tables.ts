@@ -2,7 +2,8 @@
 import { partsThatFit } from '../beat-texts.ts';
 import { designPhraseOf, worstMissedCell } from '../../../plan/cost/model/alternatives.ts';
 import { BILL_LINE_LABELS } from '../../../plan/cost/model/bill-items.ts';
-import { outcomeTimeText, targetText, roundedTimeText } from '../../../plan/cost/model/cell-text.ts';
+import { outcomeTimeText } from '../../../plan/cost/model/cell-text.ts';
+import { targetText, roundedTimeText } from '../../../simulation/domain/targets/time-text.ts';
 import { pricedConditions } from '../../../plan/cost/model/conditions.ts';
 import type { OrderStep } from '../../../plan/cost/model/order.ts';
 import type { DesignColumn } from '../../../plan/cost/model/recommend.ts';

@@ -1,10 +1,6 @@
 /** The short phrases in which the talk about a decision gives the outcomes and amounts of Cost. */
-import {
-  noWayBackText,
-  outcomeTimeText,
-  FAILURE_PHRASES,
-  roundedTimeText,
-} from '../../../plan/cost/model/cell-text.ts';
+import { noWayBackText, outcomeTimeText, FAILURE_PHRASES } from '../../../plan/cost/model/cell-text.ts';
+import { roundedTimeText } from '../../../simulation/domain/targets/time-text.ts';
 import type { JudgedOutcome } from '../../../plan/cost/model/judge.ts';
 import { waitsForRepair } from '../../../plan/cost/model/remaining.ts';
 import { type DesignCandidate, type FailureOutcome, hasNoWayBack } from '../../../plan/cost/model/table.ts';

@@ -1,7 +1,8 @@
 /** Writes the talk about the recommendation of Cost, as an ordinary story file. */
 import { fixed, MAX_SENTENCE, MAX_TITLE, notes } from '../beat-texts.ts';
 import { rivalOf } from '../../../plan/cost/model/alternatives.ts';
-import { lostWorkSentence, targetText, roundedTimeText } from '../../../plan/cost/model/cell-text.ts';
+import { lostWorkSentence } from '../../../plan/cost/model/cell-text.ts';
+import { targetText, roundedTimeText } from '../../../simulation/domain/targets/time-text.ts';
 import { orderHeadline } from '../../../plan/cost/model/order.ts';
 import { acceptedRisks, needsOnCall, untargetedRisks } from '../../../plan/cost/model/remaining.ts';
 import { hasNoWayBack, type FailureKind } from '../../../plan/cost/model/table.ts';

@@ -2,7 +2,8 @@ import { DEFAULT_OS, OS_KEYS, OS_NAMES } from '../../domain/versions/cluster-os.
 import type { Scenario, ScenarioCluster, ScenarioHost } from '../../domain/scenario.ts';
 import { can, VERSIONS, versionWith } from '../../domain/versions/versions.ts';
 import { moveToVersion } from '../../scenario/move-to-version.ts';
-import { addNetwork, freeName, type ScenarioEdit, type ScenarioEdits } from './edit.ts';
+import { addNetwork, type ScenarioEdit, type ScenarioEdits } from './edit.ts';
+import { freeName } from '../../domain/setup/free-name.ts';
 import { oneNodeLess } from './one-node-less.ts';
 
 const hostsOf = ({ nodes }: ScenarioCluster, { hosts }: Scenario): ScenarioHost[] =>

@@ -3,7 +3,8 @@ import { LATER_FABRICS, pathsOf, defaultPolicy } from '../../domain/storage/fabr
 import { couldRunServerCore } from '../../domain/machines/guests.ts';
 import type { FabricKey } from '../../domain/records/hardware.ts';
 import type { ScenarioHost, ScenarioNic, ScenarioArray } from '../../domain/scenario.ts';
-import { addNetwork, freeName, type ScenarioEdit, type ScenarioEdits } from './edit.ts';
+import { addNetwork, type ScenarioEdit, type ScenarioEdits } from './edit.ts';
+import { freeName } from '../../domain/setup/free-name.ts';
 import { COPY_EDITS } from './copies.ts';
 import { replicaSite } from './replica-site.ts';
 import type { Resiliency } from '../../domain/pools/pool.ts';

@@ -1,7 +1,8 @@
 import type { Scenario, ScenarioCluster, ScenarioLun, ScenarioVm } from '../../domain/scenario.ts';
 import { versionWith } from '../../domain/versions/versions.ts';
 import { canGrow, layDisks } from '../../domain/machines/virtual-disks.ts';
-import { freeName, type ScenarioEdit, type ScenarioEdits } from './edit.ts';
+import { freeName } from '../../domain/setup/free-name.ts';
+import type { ScenarioEdit, ScenarioEdits } from './edit.ts';
 
 const lunsOf = ({ arrays }: Scenario): ScenarioLun[] => arrays.flatMap(({ luns }) => luns);
 

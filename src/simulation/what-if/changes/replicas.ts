@@ -13,7 +13,7 @@ import { LOCAL_DISKS } from '../../domain/storage/local-disks.ts';
 import { inVolumes, LUN_SIZES } from '../../domain/storage/volume-limits.ts';
 import { ELSEWHERE } from '../../engine/build/servers.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
-import { freeName } from './edit.ts';
+import { freeName } from '../../domain/setup/free-name.ts';
 
 /**
  * Adds a site with a domain controller and links to the sites of the hosts `from`, and returns its name. A datacenter

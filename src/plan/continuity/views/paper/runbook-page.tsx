@@ -4,7 +4,7 @@ import { sentences } from '../../../../simulation/domain/diagnosis/wording.ts';
 import { listed } from '../../../../simulation/domain/text/listed.ts';
 import { damageOf } from '../../model/damage.ts';
 import { runbookOf, type Runbook } from '../../model/runbook.ts';
-import type { Strike } from '../../model/table.ts';
+import type { Strike } from '../../../../simulation/domain/runbook/strike.ts';
 import type { PlayedContinuity } from '../../model/to-present.ts';
 import { DamagePicture } from './damage-picture.tsx';
 import { Footer, Pairs, type PageNumber } from './parts.tsx';

@@ -2,7 +2,8 @@
 import { listed } from '../../../../simulation/domain/text/listed.ts';
 import { axisOf, type RunbookAxis } from '../../model/axis.ts';
 import type { RunbookStep } from '../../model/runbook.ts';
-import { downtimeText, spanText } from '../../model/text.ts';
+import { downtimeText } from '../../model/text.ts';
+import { spanText } from '../../../../simulation/domain/targets/time-text.ts';
 import { VerdictMark } from './verdict.tsx';
 
 const percent = (fraction: number): string => `${(100 * fraction).toFixed(2)}%`;

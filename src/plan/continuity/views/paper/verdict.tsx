@@ -1,6 +1,6 @@
 /** The mark of a verdict. Each has its own shape, so that a print in gray still shows it. */
 import { Icon } from '../../../../console/ui/controls/icons.tsx';
-import type { Verdict } from '../../model/table.ts';
+import type { Verdict } from '../../../../simulation/domain/runbook/judge.ts';
 
 const MARKS = {
   met: { icon: 'check', label: 'Within target' },

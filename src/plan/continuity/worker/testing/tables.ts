@@ -6,7 +6,7 @@ import { expectedIntervals } from '../../../../simulation/engine/business/servic
 import type { World } from '../../../../simulation/engine/kernel/world.ts';
 import { cellsIn } from '../../model/judge.ts';
 import type { Cell, Continuity } from '../../model/table.ts';
-import { FAILS_AT } from '../stage.ts';
+import { FAILS_AT } from '../../../../simulation/replay/play/failures/stage.ts';
 import { continuityOf } from '../table.ts';
 
 export const tableOf = (setup: Scenario, withoutPurchases = false): Continuity =>

@@ -8,7 +8,7 @@ import { Replay } from '../../../../simulation/what-if/replay.ts';
 import { framesOf, inSlices, type Sides } from '../../../../simulation/what-if/tasks.ts';
 import { downOf } from '../../../risks/worker/watch/tasks.ts';
 import type { WatchQuestions } from '../../model/watch-questions.ts';
-import { courseOf } from '../play.ts';
+import { courseOf } from '../../../../simulation/replay/play/failures/course.ts';
 
 /** Long enough to see the cluster notice a failure that takes nothing down, or to see the last machine run. */
 const AFTERWARDS_MS = 20 * SECOND;

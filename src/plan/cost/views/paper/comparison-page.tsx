@@ -1,5 +1,9 @@
 /** The comparison table of Cost, and its assumptions. Without a recommendation, this page is the whole paper. */
-import type { CompanySettings } from '../../../../simulation/domain/business-figures/money.ts';
+import type {
+  CompanySettings,
+  FigureName,
+  Money,
+} from '../../../../simulation/domain/business-figures/money.ts';
 import { useContext } from 'react';
 import { useAnswer } from '../../../../console/api-hooks/use-current.ts';
 import type { Designs } from '../use-designs.ts';
@@ -7,15 +11,13 @@ import { sentences } from '../../../../simulation/domain/diagnosis/wording.ts';
 import { amountText } from '../../../../simulation/domain/business-figures/amount-text.ts';
 import { FIGURE_NAMES, figureMs, FIGURES } from '../../../../simulation/domain/business-figures/figures.ts';
 import { hourOriginText } from '../../../../simulation/domain/business-figures/hour-text.ts';
-import type { FigureName, Money } from '../../../../simulation/domain/business-figures/money.ts';
 
 import { assumedIn, conditionsOf } from '../../model/assumed.ts';
-import { printedMs, targetText, roundedTimeText } from '../../model/cell-text.ts';
-import { comparesYours } from '../../model/recommend.ts';
+import { printedMs, targetText, roundedTimeText } from '../../../../simulation/domain/targets/time-text.ts';
+import { comparesYours, type Recommendation } from '../../model/recommend.ts';
 import { listedColumnIn } from '../../model/cluster-text.ts';
 import { pricedConditions, unitsText } from '../../model/conditions.ts';
 import { quotedText } from '../../model/quote.ts';
-import type { Recommendation } from '../../model/recommend.ts';
 import { alsoTestedLines, needsOnCall } from '../../model/remaining.ts';
 import { replacingText, swapsHosts, rebuildsPool } from '../../model/replacing.ts';
 import { isStillDue } from '../../model/still-due.ts';

@@ -5,7 +5,8 @@ import { sentences } from '../../../../simulation/domain/diagnosis/wording.ts';
 import { amountText } from '../../../../simulation/domain/business-figures/amount-text.ts';
 import type { Money } from '../../../../simulation/domain/business-figures/money.ts';
 import { termText } from '../../../../simulation/domain/business-figures/plan-text.ts';
-import { outcomeTimeText, targetText, roundedTimeText } from '../../model/cell-text.ts';
+import { outcomeTimeText } from '../../model/cell-text.ts';
+import { targetText, roundedTimeText } from '../../../../simulation/domain/targets/time-text.ts';
 
 import { pricedConditions } from '../../model/conditions.ts';
 import type { DesignColumn, Recommendation } from '../../model/recommend.ts';

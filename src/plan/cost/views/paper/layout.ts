@@ -3,7 +3,7 @@ import { isNeverStarted } from '../../../../simulation/domain/machines/vm-status
 import type { Entities } from '../../../../simulation/domain/records.ts';
 import { isLocalDisks } from '../../../../simulation/domain/storage/local-disks.ts';
 import { HOUR } from '../../../../simulation/domain/units.ts';
-import { roundedTimeText } from '../../model/cell-text.ts';
+import { roundedTimeText } from '../../../../simulation/domain/targets/time-text.ts';
 import type { RisksJob } from '../../../risks/model/analysis.ts';
 import { formatQuantity } from '../../../../lib/format/format.ts';
 

@@ -1,12 +1,8 @@
 /** The card of a tile whose failure is compared with a target. */
 import { sentences } from '../../../../simulation/domain/diagnosis/wording.ts';
 import { same } from '../../../../lib/same.ts';
-import {
-  lostWorkText,
-  noWayBackText,
-  outcomeTimeText,
-  roundedTimeText,
-} from '../../../cost/model/cell-text.ts';
+import { lostWorkText, noWayBackText, outcomeTimeText } from '../../../cost/model/cell-text.ts';
+import { roundedTimeText } from '../../../../simulation/domain/targets/time-text.ts';
 import { type FailureOutcome, hasNoWayBack } from '../../../cost/model/table.ts';
 import type { Analysis } from '../analysis.ts';
 import { fixScriptOf } from '../script.ts';

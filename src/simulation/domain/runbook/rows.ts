@@ -1,17 +1,11 @@
-/** The services that are the rows of the table. */
-import { FAILURE_KINDS } from '../../../simulation/domain/runbook/runbook.ts';
-import type { Scenario } from '../../../simulation/domain/scenario.ts';
-import type { ScenarioService } from '../../../simulation/domain/services/settings.ts';
-import {
-  assumedCostOf,
-  newServiceRow,
-  serviceRowsOf,
-  withServiceRows,
-} from '../../../simulation/domain/setup/service-rows.ts';
-import { freeName } from '../../../simulation/what-if/changes/edit.ts';
-import { allowedFor } from '../model/judge.ts';
-import type { ServiceRow } from '../model/table.ts';
-import { hasOwnTargets } from '../../../simulation/domain/targets/own-targets.ts';
+/** The services that are the rows of a continuity plan. */
+import { FAILURE_KINDS } from './runbook.ts';
+import type { Scenario } from '../scenario.ts';
+import type { ScenarioService } from '../services/settings.ts';
+import { assumedCostOf, newServiceRow, serviceRowsOf, withServiceRows } from '../setup/service-rows.ts';
+import { freeName } from '../setup/free-name.ts';
+import { allowedFor, type ServiceRow } from './judge.ts';
+import { hasOwnTargets } from '../targets/own-targets.ts';
 
 /** Returns one service for the machines that have no known role, as in an import. It is down while any of them is. */
 const placeholderIn = (setup: Scenario): ScenarioService | undefined => {

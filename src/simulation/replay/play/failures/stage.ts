@@ -1,15 +1,15 @@
 /** The setup of a datacenter at the instant at which a failure strikes, and the failures that can strike it. */
-import type { Fault } from '../../../simulation/domain/faults.ts';
-import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
-import type { FailureKind } from '../../../simulation/domain/runbook/runbook.ts';
-import type { Scenario } from '../../../simulation/domain/scenario.ts';
-import { DAY, HOUR, MINUTE, type SimMs } from '../../../simulation/domain/units.ts';
-import { createEngine } from '../../../simulation/engine/engine.ts';
-import type { World } from '../../../simulation/engine/kernel/world.ts';
-import { runTimedAction } from '../../../simulation/engine/wiring/by-name.ts';
-import { foundFaults } from '../../risks/worker/imported.ts';
-import type { Strike } from '../model/table.ts';
-import { withServices } from './services.ts';
+import type { Fault } from '../../../domain/faults.ts';
+import { isServing } from '../../../domain/machines/vm-status.ts';
+import type { FailureKind } from '../../../domain/runbook/runbook.ts';
+import type { Scenario } from '../../../domain/scenario.ts';
+import { DAY, HOUR, MINUTE, type SimMs } from '../../../domain/units.ts';
+import { createEngine } from '../../../engine/engine.ts';
+import type { World } from '../../../engine/kernel/world.ts';
+import { runTimedAction } from '../../../engine/wiring/by-name.ts';
+import { foundFaults } from '../../../domain/import/found-faults.ts';
+import type { Strike } from '../../../domain/runbook/strike.ts';
+import { withServices } from '../../../domain/runbook/rows.ts';
 
 /** By then, a cluster has noticed the faults that an import found. */
 export const FAILS_AT: SimMs = 2 * MINUTE;

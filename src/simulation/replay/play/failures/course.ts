@@ -1,0 +1,48 @@
+/** Plays a staged failure with the engine's recovery plan, and returns its course as actions. */
+import { refusalText } from '../../../domain/refusals.ts';
+import { isSameStrike, type Strike } from '../../../domain/runbook/strike.ts';
+import type { Scenario } from '../../../domain/scenario.ts';
+import { timedActionOf } from '../../../engine/answers/recovery/describe.ts';
+import { playDisasterOn, type PlayedDisaster } from '../../../engine/answers/recovery/play-disaster.ts';
+import { nameIn } from '../../../engine/checks/names.ts';
+import type { World } from '../../../engine/kernel/world.ts';
+import { namedAction } from '../named-action.ts';
+import { failuresIn, scenarioFor, worldFor, type StagedFailure } from './stage.ts';
+
+export const playStaged = (world: World, { fault }: StagedFailure): PlayedDisaster => {
+  const result = playDisasterOn(world, fault);
+  if ('outcome' in result) return result;
+  throw new Error(refusalText(result).reason);
+};
+
+/** Returns the world just before a failure, and every action from the failure to the end of the recovery. */
+export const courseOf = (setup: Scenario, strike: Strike) => {
+  const world = worldFor(setup, strike.failure);
+  const failure = failuresIn(world, strike.failure).find((it) => isSameStrike(it.strike, strike));
+  if (!failure) throw new Error(`${strike.subject} is no longer part of the datacenter.`);
+  const { failsAt, endsAt, steps, services } = playStaged(world, failure).outcome;
+  return {
+    world,
+    failsAt,
+    // Users may need some time to reconnect after the last machine is back.
+    endsAt: Math.max(
+      endsAt,
+      steps.at(-1)?.at ?? 0,
+      ...services.map(({ downtimeMs }) => failsAt + (downtimeMs ?? 0)),
+    ),
+    strikes: { at: failsAt, name: 'injectFault', args: { fault: failure.fault } } as const,
+    steps,
+  };
+};
+
+/** Returns a failure in the terms of a datacenter file. `fault` and `steps` on `scenario` give its results. */
+export const fileOf = (setup: Scenario, strike: Strike) => {
+  const { world, failsAt, endsAt, strikes, steps } = courseOf(setup, strike);
+  return {
+    scenario: scenarioFor(setup, strike.failure),
+    failsAt,
+    endsAt,
+    fault: namedAction(world, strikes),
+    steps: steps.map((step) => timedActionOf(step, nameIn(world))),
+  };
+};

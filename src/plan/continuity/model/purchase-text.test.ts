@@ -15,7 +15,7 @@ const cell = ([downtimeMs, lostWorkMs]: readonly (number | null)[]) =>
   cellOf(
     ROW,
     { failure: 'site', subject: null },
-    { downtimeMs, lostWorkMs, waitsFor: 'restore', lastMachine: null },
+    { downtimeMs, lostWorkMs, waitsFor: 'restore' as const, lastMachine: null },
   );
 
 it.each([

@@ -10,6 +10,7 @@ import { machineWith } from './figures.ts';
 import type { DrillRun } from './run.ts';
 import { MONOTONIC_FIELDS, type CriterionStatus } from './criterion-status.ts';
 import { OS_NAMES, type ClusterOs } from '../../simulation/domain/versions/cluster-os.ts';
+import { spanText } from '../../simulation/domain/targets/time-text.ts';
 
 type DescribeFinding = (finding: Finding, run: DrillRun, soFar: string) => string;
 
@@ -60,6 +61,11 @@ const DESCRIBERS: Partial<Record<string, DescribeFinding>> = {
     return found === 0 || shareOf(finding) === 1
       ? ''
       : `${subject === 'all' ? 'Memory was lost' : `${subject} lost its memory`} ${timesText(found)}`;
+  },
+  workLost: ({ subject, found }, run, soFar) => {
+    // While the drill runs, the figure would tell which copy is clean.
+    if (soFar || named(run.world, 'vms', subject)) return '';
+    return `${subject} lost ${found === Infinity ? 'all its' : found === 0 ? 'no' : `${spanText(Number(found))} of`} work`;
   },
   unavailable: ({ found }) => `${machines(found)} ${verb(found, 'is', 'are')} unavailable`,
   available: ({ subject, found }) => (found ? '' : `${subject} is unavailable`),

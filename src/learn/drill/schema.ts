@@ -33,6 +33,7 @@ const prose = (max: number, description: string) =>
 const drillCondition = condition.omit({ order: true }).extend({
   downtime: slidingTime.optional(),
   longest: slidingTime.optional(),
+  workLost: slidingTime.optional(),
   lostMemory: slidingAmount.optional(),
   unavailable: slidingAmount.optional(),
   machines: slidingAmount.optional(),

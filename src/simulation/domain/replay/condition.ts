@@ -76,7 +76,15 @@ export type Condition =
       result?: ValidationResult;
       test?: ValidationTestName;
     }
-  | { service: string; state?: string; downtime?: string; longest?: string; exists?: boolean }
+  | {
+      service: string;
+      state?: string;
+      available?: boolean;
+      downtime?: string;
+      longest?: string;
+      workLost?: string;
+      exists?: boolean;
+    }
   | { group: string; state?: string; owner?: string | null }
   | {
       guestCluster: string;

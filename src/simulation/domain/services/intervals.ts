@@ -103,6 +103,9 @@ export const runsOf = (
 
 export const isUnavailable = ({ state }: { state: ServiceState }): boolean => state === 'Unavailable';
 
+/** Whether any user cannot work, as also where only one machine of a split service is down. */
+export const stopsUsers = ({ lost }: { lost: number }): boolean => lost > 0;
+
 const passedOn = ({ service, through, ...interval }: ServiceInterval): Problem => ({
   ...interval,
   through: [service, ...through],

@@ -4,6 +4,10 @@ import { accepted, vmNamed } from '../../engine/testing/run.ts';
 import { referenceAt } from '../../../testing/datacenters/reference.ts';
 import { newTally } from './tally.ts';
 import { unmet } from './unmet.ts';
+import { productDatacenter } from '../../../testing/datacenters/product-datacenters.ts';
+import { fileOf } from '../play/failures/course.ts';
+import { createEngine } from '../../engine/engine.ts';
+import { runTimedAction } from '../../engine/wiring/by-name.ts';
 
 it('given the database paused for 2 min, then conditions see the state and the downtime of the intranet', () => {
   const engine = referenceAt();
@@ -20,5 +24,25 @@ it('given the database paused for 2 min, then conditions see the state and the d
   expect(unmet(world, tally, { service: 'Intranet', downtime: '3m', longest: '3m' })).toEqual([]);
   expect(unmet(world, tally, { service: 'Printing', state: 'Available' })).toEqual([
     'Printing: exists is false, expected true',
+  ]);
+});
+
+it('given a fire at the wholesaler, then conditions see which services are back, and what each has lost', () => {
+  const setup = productDatacenter('wholesaler');
+  const { scenario, fault, steps, endsAt } = fileOf(setup, { failure: 'site', subject: 'Server room' });
+  const engine = createEngine(scenario);
+  const [{ world }, tally] = [engine, newTally(engine.world)];
+  for (const action of [fault, ...steps]) {
+    engine.runUntil(action.at);
+    runTimedAction(engine, action);
+  }
+  expect(unmet(world, tally, { service: 'Picking', available: false })).toEqual([]);
+  engine.runUntil(endsAt);
+  // The decision takes 10 min, and the replicas are at most one cycle of 5 min behind.
+  const picking = { service: 'Picking', available: true, downtime: '>=10m <=20m', workLost: '>=1s <=6m' };
+  expect(unmet(world, tally, picking)).toEqual([]);
+  expect(unmet(world, tally, { service: 'Files', available: true, workLost: '<=24h' })).toEqual([
+    'Files: available is false, expected true',
+    'Files: workLost is all, expected <=24h',
   ]);
 });

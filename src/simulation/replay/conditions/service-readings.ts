@@ -1,25 +1,55 @@
-/** The values of a service that a condition can test. */
-import type { ServiceState } from '../../domain/services/service.ts';
-import { isUnavailable, runsOf } from '../../domain/services/intervals.ts';
-import type { World } from '../../engine/kernel/world.ts';
+/** The values of a service that a condition can test. Downtime and lost work are counted as in Continuity (R-2112). */
+import { runToCompletion } from '../../../lib/slices.ts';
+import { runsOf, stopsUsers } from '../../domain/services/intervals.ts';
+import type { ServiceInterval, ServiceState } from '../../domain/services/service.ts';
+import { lostWorkByService } from '../../engine/answers/recovery/play-disaster.ts';
 import { presentServices } from '../../engine/business/services/defined.ts';
 import { intervalsLengthOf } from '../../engine/business/services/outages.ts';
-import { intervalsIn, problemsNow } from '../../engine/business/services/states.ts';
+import { expectedIntervals, problemsNow } from '../../engine/business/services/states.ts';
+import { named } from '../../engine/checks/names.ts';
+import type { World } from '../../engine/kernel/world.ts';
 import type { Tally } from './tally.ts';
 
-/** Returns the readings of a service, or null if it does not exist. */
-export const ofNamedService = (world: World, { since }: Tally, name: string) => {
-  if (!presentServices(world).some((service) => service.name === name)) return null;
-  const lengths = () => {
-    const intervals = intervalsIn(world, since.at, world.now, { contention: false });
-    return runsOf(intervals, (it) => it.service === name && isUnavailable(it)).map((run) =>
-      intervalsLengthOf(world, run),
-    );
+/** Keeps a result until the next event, because it covers all services, and a drill reads each of them in every frame. */
+const untilNextEvent = <T>(calculate: (world: World, tally: Tally) => T) => {
+  const cache = new WeakMap<Tally, { asOf: number; value: T }>();
+  return (world: World, tally: Tally): T => {
+    if (cache.get(tally)?.asOf !== world.nextFact)
+      cache.set(tally, { asOf: world.nextFact, value: calculate(world, tally) });
+    return cache.get(tally)!.value;
   };
+};
+
+const stopsIn = untilNextEvent((world, { since }) => {
+  const intervals = expectedIntervals(world, since.servicesAt, Infinity, { contention: false });
+  return Map.groupBy(runToCompletion(intervals).stretches.filter(stopsUsers), ({ service }) => service);
+});
+
+/** Returns the outages of a service so far, each as its intervals. One in progress ends in the future. */
+export const serviceOutagesIn = (world: World, tally: Tally, name: string): ServiceInterval[][] =>
+  runsOf(stopsIn(world, tally).get(name) ?? [], ({ from }) => from <= world.now);
+
+const lossesIn = untilNextEvent((world, { since, orders }) => {
+  const restored = [...orders.values()].flatMap(({ order, refused }) => {
+    if (order.do !== 'restoreCheckpoint' || refused !== null) return [];
+    const vm = named(world, 'vms', order.vm);
+    const point = vm?.checkpoints.find(({ name }) => name === order.checkpoint);
+    return point ? [[vm!.id, { pointAt: point.at, at: order.at }] as const] : [];
+  });
+  return lostWorkByService(world, since.servicesAt, new Map(restored));
+});
+
+/** Returns the readings of a service, or null if it does not exist. */
+export const ofNamedService = (world: World, tally: Tally, name: string) => {
+  if (!presentServices(world).some((service) => service.name === name)) return null;
+  const outages = () => serviceOutagesIn(world, tally, name);
+  const lengths = () => outages().map((run) => intervalsLengthOf(world, run));
   return {
     exists: () => true,
     state: (): ServiceState => problemsNow(world).get(name)?.state ?? 'Available',
+    available: () => outages().every((run) => run.at(-1)!.to <= world.now),
     downtime: () => lengths().reduce((sum, ms) => sum + ms, 0),
     longest: () => Math.max(0, ...lengths()),
+    workLost: () => lossesIn(world, tally).get(name)!.lostWorkMs ?? Infinity,
   };
 };

@@ -14,8 +14,11 @@ type Sums = { downtime: SimMs; longest: SimMs; lostMemory: number };
 const NONE: Sums = { downtime: 0, longest: 0, lostMemory: 0 };
 
 export type Tally = {
-  /** Outages count from this time. `lost` has the services whose outage had already cost their memory by then. */
-  since: { at: SimMs; lost: ReadonlySet<string> };
+  /**
+   * Outages count from `at`, and those of business services from `servicesAt`. `lost` has the machines whose outage had
+   * already cost their memory by then.
+   */
+  since: { at: SimMs; servicesAt: SimMs; lost: ReadonlySet<string> };
   events: Map<string, number>;
   /** The number of boots, by host id. */
   boots: Map<string, number>;
@@ -64,14 +67,14 @@ const emptyTally = (since: Tally['since']): Tally => ({
 });
 
 /** Returns a tally that ignores everything that has happened so far. */
-export const tallyFromNow = ({ now, vms }: World): Tally => {
+export const tallyFromNow = ({ now, vms }: World, servicesAt = now): Tally => {
   const lost = Object.values(vms).filter(({ outage }) => outage?.memory === 'lost');
-  return emptyTally({ at: now, lost: new Set(lost.map(({ id }) => id)) });
+  return emptyTally({ at: now, servicesAt, lost: new Set(lost.map(({ id }) => id)) });
 };
 
 /** Returns a tally that starts with the outages already recorded in the world. */
 export const newTally = ({ outages, guestClusters }: World): Tally => {
-  const tally = emptyTally({ at: 0, lost: new Set() });
+  const tally = emptyTally({ at: 0, servicesAt: 0, lost: new Set() });
   for (const [id, dropped] of Object.entries(outages.dropped))
     tally.ended.set(id, { ...NONE, downtime: dropped?.ms ?? 0, to: 0, lastMs: 0 });
   for (const outage of outages.past) noteOutage(tally, outage.vm, outage);

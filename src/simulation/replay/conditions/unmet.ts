@@ -96,11 +96,16 @@ export const findingsOf = (world: World, tally: Tally, c: Condition): Finding[] 
 export const shareOf = ({ found, expected }: Finding): number =>
   typeof found === 'number' ? shareWithin(found, expected as Amount) : Number(found === expected);
 
+const foundText = ({ field, found }: Finding): Value => {
+  if (found === Infinity) return 'all';
+  return TIMES.has(field) ? formatFileDuration(Number(found)) : found;
+};
+
 /** Returns one line for each value that is not as expected. */
 export const unmet = (world: World, tally: Tally, condition: Condition): string[] =>
   findingsOf(world, tally, condition)
     .filter((finding) => shareOf(finding) < 1)
     .map(
-      ({ subject, field, found, expected }) =>
-        `${subject}: ${field} is ${TIMES.has(field) ? formatFileDuration(Number(found)) : found}, expected ${expected}`,
+      (finding) =>
+        `${finding.subject}: ${finding.field} is ${foundText(finding)}, expected ${finding.expected}`,
     );

@@ -92,9 +92,10 @@ export const condition = z
     workAtRisk: timeAmount
       .optional()
       .meta({ description: 'For a VM: work that a failover to its replica would lose now' }),
-    workLost: timeAmount
-      .optional()
-      .meta({ description: 'For a VM: work that its last failover to a replica has lost' }),
+    workLost: timeAmount.optional().meta({
+      description:
+        'For a VM: work that its last failover to a replica has lost; for a service: the saved work that it has lost',
+    }),
     runningCopies: count.optional().meta({ description: 'For a VM: 2 while its former primary runs, too' }),
     screen: oneOf(GUEST_SCREENS).optional().meta({ description: 'For a VM: what Connect shows' }),
     note: noteText.optional().meta({ description: 'For a VM: the note in its guest' }),
@@ -107,7 +108,9 @@ export const condition = z
       .meta({ description: 'For a VM: running time of its guest; 0s if it has none' }),
     pingsLost: count.optional().meta({ description: 'For a VM: pings that were lost in the latest gap' }),
     coldBoot: z.boolean().optional().meta({ description: 'For a VM: whether it restarted after a failure' }),
-    available: z.boolean().optional().meta({ description: 'For a VM: whether users can reach it' }),
+    available: z.boolean().optional().meta({
+      description: 'For a VM: whether users can reach it; for a service: whether all its users can work',
+    }),
     downtime: timeAmount
       .optional()
       .meta({ description: 'For a VM, a service or all: the sum of all outages' }),

@@ -3,7 +3,7 @@ import type { DisasterImpact, DisasterOutcome, MachineOutcome } from '../../../d
 import { intervalOf, lastScheduled } from '../../../domain/backup/points.ts';
 import type { Fault } from '../../../domain/faults.ts';
 import type { VmId } from '../../../domain/ids.ts';
-import { isEncrypted } from '../../../domain/machines/encryption.ts';
+import { isEncrypted, encryptedAt, lastEncryptedAt } from '../../../domain/machines/encryption.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
 import type { Refusal } from '../../../domain/refusals.ts';
 import { inDependencyOrder } from '../../../domain/services/dependency-order.ts';
@@ -11,7 +11,7 @@ import type { MemberId } from '../../../domain/services/service.ts';
 import { HOUR, MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
 import { sumOf } from '../../../../lib/format/numbers.ts';
 import { runToCompletion, type Sliced } from '../../../../lib/slices.ts';
-import { presentServices } from '../../business/services/defined.ts';
+import { presentServices, lifeIn } from '../../business/services/defined.ts';
 import { expectedIntervals } from '../../business/services/states.ts';
 import { checkFault } from '../../faults/inject-and-heal.ts';
 import type { RandomSource } from '../../kernel/kernel.ts';
@@ -23,6 +23,7 @@ import { recoverFromDisaster } from './disaster-play.ts';
 import { vmsOfMember } from './rebuild-order.ts';
 import { Rehearsal } from './rehearsal.ts';
 import { hostScheduleIn } from './disaster-steps.ts';
+import { stopsUsers } from '../../../domain/services/intervals.ts';
 
 type Machine = World['vms'][string];
 type Loss = Omit<MachineOutcome, 'vm' | 'downtimeMs'>;
@@ -102,28 +103,49 @@ const combined = (all: readonly Losses[], pick: (a: number, b: number) => number
   return { lostWorkMs: of('lostWorkMs'), worstLostWorkMs: of('worstLostWorkMs') };
 };
 
-/** A service is down while any of its users cannot work, and loses the most that it or anything that it needs loses. */
-function* servicesAfter(world: World, machines: readonly MachineOutcome[], failsAt: SimMs) {
-  const byVm = new Map(machines.map((it) => [it.vm, it]));
+/** A service loses the most that it or anything that it needs loses. */
+const lossesByService = (world: World, byVm: ReadonlyMap<VmId, Losses>): Map<string, Losses> => {
   // Each node of a guest cluster has or reaches all its data.
   const ofMember = (member: MemberId) =>
     combined(
       vmsOfMember(world, member).flatMap((vm) => byVm.get(vm) ?? []),
       Math.min,
     );
-  const { stretches } = yield* expectedIntervals(world, failsAt, Infinity, { contention: false });
-  const downs = Map.groupBy(
-    stretches.filter(({ lost }) => lost > 0),
-    ({ service }) => service,
-  );
-  const services = presentServices(world);
   const losses = new Map<string, Losses>();
-  for (const { name, machines: own, needs } of inDependencyOrder(services))
+  for (const { name, machines: own, needs } of inDependencyOrder(presentServices(world)))
     losses.set(
       name,
       combined([...own.map(ofMember), ...needs.flatMap((it) => losses.get(it.service) ?? [])], Math.max),
     );
-  return services.map(({ name }) => {
+  return losses;
+};
+
+/** `restored` has the time of the checkpoint that a machine was taken back to, and when that was done. */
+export const lostWorkByService = (
+  world: World,
+  since: SimMs,
+  restored: ReadonlyMap<VmId, { pointAt: SimMs; at: SimMs }>,
+): Map<string, Losses> => {
+  const lossSince = (vm: Machine): Losses => {
+    const damagedAt = encryptedAt(vm) ?? vm.loss?.at;
+    if (damagedAt !== undefined) return pendingLossOf(world, vm, damagedAt);
+    const back = restored.get(vm.id);
+    if (!back || back.at < (vm.lastRestore?.at ?? 0)) return lossIn(world, vm, since);
+    return lossOf('restore', back.pointAt, Math.max(0, (lastEncryptedAt(vm) ?? back.at) - back.pointAt), 0);
+  };
+  const used = readAll(world.vms).filter((vm) => lifeIn(world, vm.id) !== null);
+  return lossesByService(
+    world,
+    new Map(used.map((vm) => [vm.id, holdsWork(world, vm) ? lossSince(world.vms[vm.id]) : NOTHING])),
+  );
+};
+
+/** A service is down while any of its users cannot work. */
+function* servicesAfter(world: World, machines: readonly MachineOutcome[], failsAt: SimMs) {
+  const losses = lossesByService(world, new Map(machines.map((it) => [it.vm, it])));
+  const { stretches } = yield* expectedIntervals(world, failsAt, Infinity, { contention: false });
+  const downs = Map.groupBy(stretches.filter(stopsUsers), ({ service }) => service);
+  return presentServices(world).map(({ name }) => {
     const ms = sumOf(downs.get(name) ?? [], ({ from, to }) => to - from);
     return { name, downtimeMs: ms === Infinity ? null : ms, ...losses.get(name)! };
   });

@@ -1,7 +1,7 @@
 /** Each of today's formats has a sample, and the samples of datacenter files and stories open. */
 import { expect, it } from 'vitest';
 import {
-  AGENDA_FORMAT,
+  AGENDA_FORMATS,
   PROGRESS_FORMAT,
   HAND_IN_FORMAT,
   RESULT_FORMAT,
@@ -17,7 +17,7 @@ const FORMATS = [
   ...DRILL_FORMATS,
   RESULT_FORMAT,
   HAND_IN_FORMAT,
-  AGENDA_FORMAT,
+  ...AGENDA_FORMATS,
   PROGRESS_FORMAT,
   STORY_FORMAT,
 ];

@@ -2,7 +2,7 @@
 import type { DialogRows, Slots } from '../console/routing/slots.ts';
 import { lazyComponent } from '../console/ui/loading/lazy.tsx';
 import { FILE_HOOKS } from './pages/file-hooks.ts';
-import { learnDialogAt, type LearnDialog } from './pages/learn-dialog.ts';
+import { learnDialogAt, learnDialogOf, SETUP_AGENDA, type LearnDialog } from './pages/learn-dialog.ts';
 
 export type { LearnDialog };
 
@@ -14,7 +14,10 @@ const Results = lazyComponent(async () => (await import('./pages/trainer/results
 export const learnDialogs: DialogRows<LearnDialog> = {
   learn: { title: 'Learn', render: ({ asked }, tools) => <Learn key={asked} asked={asked} {...tools} /> },
   'on-call': { title: 'On call', render: (_, tools) => <OnCall {...tools} /> },
-  agenda: { title: 'Agenda for a class', render: (_, tools) => <NewAgenda {...tools} /> },
+  agenda: {
+    title: 'Agenda for a class',
+    render: ({ isForSetup }, tools) => <NewAgenda isForSetup={isForSetup} {...tools} />,
+  },
   results: { title: 'Results', render: (_, tools) => <Results {...tools} /> },
 };
 
@@ -22,7 +25,8 @@ const sharedCourse = () => import('./pages/shared-course.ts');
 
 export const learn: Slots<LearnDialog> = {
   dialogAt: learnDialogAt,
-  learnDialog: (asked) => ({ kind: 'learn', asked }),
+  learnDialog: learnDialogOf,
+  agendaDialog: SETUP_AGENDA,
   searchItems: async () => (await import('./pages/search-items.ts')).SEARCH_ITEMS,
   Glossary: lazyComponent(async () => (await import('./pages/glossary.tsx')).GlossaryWithLessons),
   Background: lazyComponent(async () => (await import('./questions/answer.tsx')).Answer),

@@ -156,6 +156,12 @@ function Chosen({
       go({ view: 'events', selected: null, tab: null, within: null, query });
     },
   };
+  const forSetup = {
+    files,
+    onImport: () => onOpen({ kind: 'import' }),
+    onAgenda: () => onOpen(SLOTS.agendaDialog ?? null),
+    onClose,
+  };
   const forecast = (request: ForecastRequest) => <ForecastDialog {...request} onClose={onClose} />;
   const why = useDatacenter((state) => state.isRedacted && whyHidden(opened));
   if (why) return <HiddenDialog title={TITLES[opened.kind]} why={why} onClose={onClose} />;
@@ -211,11 +217,9 @@ function Chosen({
     case 'open':
       return <OpenDialog files={files} onOpen={onOpen} />;
     case 'new':
-      return <NewDialog files={files} onImport={() => onOpen({ kind: 'import' })} onClose={onClose} />;
+      return <NewDialog {...forSetup} />;
     case 'setup':
-      return (
-        <Setup {...opened} files={files} onImport={() => onOpen({ kind: 'import' })} onClose={onClose} />
-      );
+      return <Setup {...opened} {...forSetup} />;
     case 'share':
       return <ShareDialog files={files} onClose={onClose} />;
     case 'report':

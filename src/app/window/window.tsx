@@ -145,6 +145,7 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: LazyF
     onCommand: (command: CommandName, on: string | null) => open({ ...EVERYTHING, on, command }),
     onFaults: showFaults,
     onImport: () => open(importDialog ?? null),
+    onAgenda: () => open(SLOTS.agendaDialog ?? null),
     onReport: () => open({ kind: 'report' }),
     onPrint: (section: ReportSection) => open({ kind: 'report', section }),
     onCompare: (request: CompareRequest) => open({ kind: 'compare', ...request }),

@@ -13,6 +13,7 @@ export function NewDialog({
 }: {
   files: LazyFiles;
   onImport: () => void;
+  onAgenda: () => void;
   onClose: () => void;
 }) {
   const [text, setText] = useState<string | null>(null);

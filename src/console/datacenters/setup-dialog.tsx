@@ -11,12 +11,12 @@ import { askFiles } from '../../simulation/replay/files/client.ts';
 import { SetupDialog } from '../features/setup/setup-dialog.tsx';
 import { same } from '../../lib/same.ts';
 import { useDatacenter, useStore } from '../store/hooks.tsx';
-import { useNotify } from '../ui/layout/notices.tsx';
+import { useNotify, type Notice } from '../ui/layout/notices.tsx';
 import { chooseFile } from './choose-file.ts';
 import { DRAFT_PICTURE } from './draft-picture.tsx';
 import type { LazyFiles } from './lazy-files.ts';
 
-type Props = { onImport: () => void; onClose: () => void };
+type Props = { onImport: () => void; onAgenda: () => void; onClose: () => void };
 
 const SHARED = { picture: DRAFT_PICTURE, chooseFile, readBook: (file: Blob) => askFiles('book', [file]) };
 
@@ -26,13 +26,40 @@ const scenarioIn = (text: string): Scenario => {
   return read.scenario;
 };
 
+const agendaAction = (run: () => void) => ({ label: 'Agenda for this datacenter…', run });
+
+/** Returns a function that shows a notice once the saved setup has arrived, because that dismisses all earlier ones. */
+const useSavedNotice = () => {
+  const [store, notify] = [useStore(), useNotify()];
+  return (
+    isSaved: (run: number | undefined) => boolean,
+    notice: Pick<Notice, 'text' | 'action' | 'also'>,
+  ) => {
+    const offer = () => {
+      if (!isSaved(store.getState().datacenter?.run)) return;
+      stop();
+      notify({ kind: 'info', title: 'The setup was saved', ...notice });
+    };
+    const stop = store.subscribe(offer);
+    offer();
+  };
+};
+
 export function SetupOfNew({
   text,
   openFile,
+  onAgenda,
   ...props
 }: Props & { text: string; openFile: OpenOther<Blob> }) {
   const [scenario] = useState(() => scenarioIn(text));
-  const { start, problem, isLost, isPending, kept } = useOpening(openFile, props.onClose);
+  const [store, notifySaved] = [useStore(), useSavedNotice()];
+  const { start, problem, isLost, isPending, kept } = useOpening(async (file: Blob, keep) => {
+    const before = store.getState().datacenter?.run;
+    const opened = await openFile(file, keep);
+    const notice = { text: 'A colleague can train on it.', action: agendaAction(onAgenda) };
+    if (opened.ok) notifySaved((run) => run !== before, notice);
+    return opened;
+  }, props.onClose);
   const saving = {
     start: (edited: Scenario) => void start(new Blob([savedTextOf(scenario, edited)])),
     label: isLost ? 'Save setup anyway' : 'Save setup',
@@ -58,27 +85,22 @@ export function SetupOfOpen(props: OpenProps) {
 const NOTICE = 'Saving starts at time zero. Undo brings the history back.';
 const REPLACED = 'Another datacenter was opened meanwhile. Saving opens this one beside it.';
 
-/** Returns a function that offers Undo once the run has arrived, because that dismisses all earlier notices. */
-const useUndoOffer = (files: LazyFiles) => {
-  const [store, notify] = [useStore(), useNotify()];
+const useUndoOffer = (files: LazyFiles, onAgenda: () => void) => {
+  const [notify, notifySaved] = [useNotify(), useSavedNotice()];
   const { mutateAsync } = useReplacement<void, unknown>(async () => (await files()).designs.takeBack());
   const undo = () =>
     void mutateAsync().catch(({ message }: Error) =>
       notify({ kind: 'error', title: 'Undo failed', text: message }),
     );
-  return (run: number): void => {
-    const offer = () => {
-      if (store.getState().datacenter?.run !== run) return;
-      stop();
-      const text = 'The earlier one is kept, with its history.';
-      notify({ kind: 'info', title: 'The setup was saved', text, action: { label: 'Undo', run: undo } });
-    };
-    const stop = store.subscribe(offer);
-    offer();
-  };
+  return (saved: number): void =>
+    notifySaved((run) => run === saved, {
+      text: 'The earlier one is kept, with its history.',
+      action: { label: 'Undo', run: undo },
+      also: agendaAction(onAgenda),
+    });
 };
 
-function WithSetup({ setup, files, ...props }: OpenProps & { setup: Promise<Scenario> }) {
+function WithSetup({ setup, files, onAgenda, ...props }: OpenProps & { setup: Promise<Scenario> }) {
   const scenario = use(setup);
   const store = useStore();
   const [firstRun] = useState(() => store.getState().datacenter?.run);
@@ -88,7 +110,7 @@ function WithSetup({ setup, files, ...props }: OpenProps & { setup: Promise<Scen
     // The entry of the datacenter that another window has opened meanwhile must stay as it is.
     return isReplaced ? designs.open(entered) : saveSetup(entered);
   });
-  const offerUndo = useUndoOffer(files);
+  const offerUndo = useUndoOffer(files, onAgenda);
   // A failure is shown as `error`.
   const save = (edited: Scenario) =>
     void mutateAsync(edited).then(

@@ -42,6 +42,8 @@ export type ViewCallbacks = {
   onFaults: () => void;
   onSetup: (start: SetupStart) => void;
   onImport: () => void;
+  /** Makes an agenda for the open datacenter. */
+  onAgenda: () => void;
   onReport: () => void;
   /** Opens the Report with this section. */
   onPrint: (section: ReportSection) => void;
@@ -78,6 +80,8 @@ export type Slots<Dialog = never> = {
   importDialog?: Dialog;
   /** What the button Learn opens, or a link to one of its items. */
   learnDialog?: (asked?: string) => Dialog;
+  /** Makes an agenda for the open datacenter. Setup and Continuity lead there. */
+  agendaDialog?: Dialog;
   /** Further items for the search, which `learnDialog` starts. */
   searchItems?: () => Promise<readonly HelpItem[]>;
   /** Replaces the console's glossary. */

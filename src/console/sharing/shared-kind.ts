@@ -18,7 +18,7 @@ export type Greeting<Dialog> = {
 };
 
 export type AcceptedContent<Dialog = never> = {
-  /** Opens the datacenter of the content. A story and an agenda have none for the console. */
+  /** Opens the datacenter of the content. A story has none for the console, and an agenda may have none. */
   open?: (open: Link['open']) => Promise<OpenResult>;
   /** Runs at every visit, before a datacenter is opened. */
   arrive?: () => Promise<void> | void;

@@ -1,11 +1,5 @@
 /** The lessons and drills that a trainer has set for a class, and what one learner has earned in them. */
 import type { DrillResult, LessonState, ScoredAttempt } from './result.ts';
-import type { AGENDA_FORMAT } from '../../simulation/domain/exercise/formats.ts';
-
-export const LONGEST_TITLE = 100;
-
-/** An item is the id of a lesson or drill that comes with the app, or the whole file of any other drill. */
-export type AgendaFile = { format: typeof AGENDA_FORMAT; title: string; items: (string | object)[] };
 
 /** `item` is the id of a bundled drill, or the identity (file hash) of any other. */
 export type SavedAttempt = ScoredAttempt & { item: string };
@@ -18,6 +12,8 @@ export type Marks = Readonly<Record<string, Mark>>;
 export type Agenda = Partial<Pick<DrillResult, 'learner' | 'learnerId'>> & {
   title: string;
   items: readonly string[];
+  /** The setup that came with the agenda. */
+  datacenter?: { name: string; isPrivate: boolean } | undefined;
   attempts: readonly SavedAttempt[];
   /** By item. A mark from a learning platform may have its attempt in another browser. */
   marks?: Marks;

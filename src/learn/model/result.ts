@@ -2,6 +2,7 @@
 import { same } from '../../lib/same.ts';
 import type { SimMs } from '../../simulation/domain/units.ts';
 import type { Attempt } from '../../simulation/domain/exercise/attempt.ts';
+import type { DrillRole } from './drill-role.ts';
 import { RESULT_FORMAT, type HAND_IN_FORMAT } from '../../simulation/domain/exercise/formats.ts';
 
 /**
@@ -37,18 +38,29 @@ export type ScoredAttempt = Pick<DrillResult, 'drill' | 'score' | 'scoring' | 'a
 export const LESSON_STATES = { completed: 'Completed', watched: 'Watched' };
 export type LessonState = keyof typeof LESSON_STATES;
 
-/** Only a lesson has `done`, which no replay can verify. */
-export type HandedItem = { kind: 'lesson' | 'drill'; title: string; done?: LessonState };
+/** Only a lesson has `done`, which no replay can verify. Earlier files lack the `identity` and `role` of a drill. */
+export type HandedItem = {
+  kind: 'lesson' | 'drill';
+  title: string;
+  done?: LessonState;
+  /** Of a drill that does not come with the app. */
+  identity?: string;
+  role?: DrillRole;
+};
 
 /** The file that a learner hands in for a whole agenda. `items` includes those not yet begun. */
 export type HandIn = Pick<DrillResult, 'version' | 'learner' | 'learnerId' | 'savedAt'> & {
   format: typeof HAND_IN_FORMAT;
+  /** The title of the agenda, and the name of its setup, if it has them. */
+  agenda?: string;
+  datacenter?: string;
   items: HandedItem[];
   results: readonly ScoredAttempt[];
 };
 
 /** The part of a hand-in that the trainer's browser stores besides its results. */
-export type SavedHandIn = Pick<HandIn, 'learner' | 'learnerId' | 'items'> & { id: number };
+export type SavedHandIn = Pick<HandIn, 'learner' | 'learnerId' | 'items' | 'agenda' | 'datacenter'> &
+  Partial<Pick<HandIn, 'savedAt'>> & { id: number };
 
 /** Returns each attempt of a hand-in as a single result, so that both formats are checked and stored alike. */
 export const resultsIn = ({
@@ -97,6 +109,9 @@ export type ResultCheck = {
     timeMs: SimMs;
     mistakes: string[];
     done?: LearnerActivity;
+    /** The name of the drill's datacenter, and the role of the drill, as the trainer's own file has them. */
+    datacenter?: string;
+    role?: DrillRole;
   } | null;
   /**
    * A fingerprint, equal for attempts with the same actions at the same milliseconds; null where that can be

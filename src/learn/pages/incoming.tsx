@@ -21,7 +21,7 @@ export const readLearnContent: ContentReader<LearnDialog> = async ({ read: { is 
     return (tools) => <Results {...tools} dropped={chosenFiles} />;
   if (is === 'drill') return (tools) => <Drill {...tools} from={from} />;
   if (is !== 'agenda') return null;
-  return ({ onOpen, onClose }) => (
-    <IncomingAgenda from={from} onLearn={() => onOpen({ kind: 'learn' })} onClose={onClose} />
+  return ({ files, onOpen, onClose }) => (
+    <IncomingAgenda files={files} from={from} onLearn={() => onOpen({ kind: 'learn' })} onClose={onClose} />
   );
 };

@@ -4,13 +4,23 @@ import { QUESTION_START } from '../../simulation/replay/files/link-start.ts';
 
 export type LearnDialog =
   /** `asked` is the key of an item to start immediately. */
-  { kind: 'learn'; asked?: string } | { kind: 'on-call' } | { kind: 'agenda' } | { kind: 'results' };
+  | { kind: 'learn'; asked?: string }
+  | { kind: 'on-call' }
+  | { kind: 'agenda'; isForSetup?: true }
+  | { kind: 'results' };
+
+/** The agenda for the open datacenter, and the key under which the search and an address ask for it. */
+export const SETUP_AGENDA: LearnDialog = { kind: 'agenda', isForSetup: true };
+export const SETUP_AGENDA_KEY = 'agenda';
+
+export const learnDialogOf = (asked?: string): LearnDialog =>
+  asked === SETUP_AGENDA_KEY ? SETUP_AGENDA : { kind: 'learn', asked };
 
 /** Any dialog that Learn can open. */
 export type OpenedDialog = ConsoleDialog | LearnDialog;
 
 export const learnDialogAt = (hash: string): LearnDialog | null => {
-  if (hash.startsWith('#/learn')) return { kind: 'learn', asked: hash.split(/[^\w-]+/)[2] || undefined };
+  if (hash.startsWith('#/learn')) return learnDialogOf(hash.split(/[^\w-]+/)[2] || undefined);
   if (!hash.startsWith(QUESTION_START)) return null;
   // Forums often include the punctuation after a link in its address.
   return { kind: 'learn', asked: `question-${hash.slice(QUESTION_START.length).split(/[^\w-]/, 1)[0]}` };

@@ -40,18 +40,21 @@ export const sharedDrill: SharedKind = async (content) => {
   };
 };
 
-/** Returns the lessons and drills of an agenda that can earn a grade. */
+/** Returns the lessons and drills of an agenda that can earn a grade, and the setup on which it opens. */
 export const receiveAgenda = async (file: Blob) => {
   const read = await askTrainer('readAgenda', [file]);
   if (!read.ok) return refusedContent(read.problems);
   for (const drill of read.drills) await saveDrill(drill);
-  return { title: read.title, items: read.items, isSingleDrill: false };
+  const { title, items, datacenter, setup } = read;
+  return { title, items, datacenter, setup, isSingleDrill: false };
 };
 
 export const sharedAgenda: SharedKind<LearnDialog> = async (content) => {
-  const course = await receiveAgenda(content.file);
-  if ('reason' in course) return course;
+  const received = await receiveAgenda(content.file);
+  if ('reason' in received) return received;
+  const { setup, ...course } = received;
   return {
+    ...(setup && { open: (open) => open(setup, null, null) }),
     arrive: async () => {
       if (!(await startReporting(course, content.isPackage === true))) await offerAgenda(course);
     },

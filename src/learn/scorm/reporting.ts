@@ -46,7 +46,7 @@ export const useReporting = create<Reporting>(() => ({}));
 
 export const useIsReported = (): boolean => useReporting(({ reported }) => reported !== undefined);
 
-type Package = Pick<SavedAgenda, 'title' | 'items'> & { isSingleDrill: boolean };
+type Package = Pick<SavedAgenda, 'title' | 'items' | 'datacenter'> & { isSingleDrill: boolean };
 
 /** The id can be a login, so a file gets only its hash. */
 const learnerOn = (platform: Platform): Pick<SavedAgenda, 'learner' | 'learnerId'> => {

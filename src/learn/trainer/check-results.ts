@@ -2,6 +2,7 @@
 import type { DrillVerdict } from '../../simulation/domain/exercise/attempt.ts';
 import { nightNumber, type Drill } from '../../simulation/domain/exercise/drill.ts';
 import { isOldResult, isScoredByEarlierFormat, RECORDED } from '../model/earlier-formats.ts';
+import { roleOf } from '../model/drill-role.ts';
 import { SCORING, type DrillResult, type ResultCheck } from '../model/result.ts';
 import { isPrivateDrill } from '../../simulation/domain/import/real-names.ts';
 import { FNV_START, fold } from '../../simulation/domain/text/text-hash.ts';
@@ -15,7 +16,8 @@ import { doneIn, mistakesIn } from './done.ts';
 import { impossibleIn } from './impossible.ts';
 import { neutralDrill } from './neutral-drill.ts';
 
-type KnownDrill = ReadDrill & { ok: true };
+/** `datacenter` is the name that the trainer knows, also for a neutral copy. */
+type KnownDrill = ReadDrill & { ok: true; datacenter: string };
 
 const notPlayed = (outcome: ResultCheck['outcome'], reason: string): ResultCheck => ({
   outcome,
@@ -36,12 +38,15 @@ const OLD_AND_UNKNOWN = {
   reason: `${RECORDED.reason} This browser does not have that version of the drill.`,
 };
 
-const drillsIn = (files: readonly unknown[]): KnownDrill[] => files.map(readDrill).filter((read) => read.ok);
+const drillsIn = (file: unknown, datacenter?: string): KnownDrill[] => {
+  const read = readDrill(file);
+  return read.ok ? [{ ...read, datacenter: datacenter ?? read.drill.scenario.name }] : [];
+};
 
 /** Returns the neutral version of a drill with real names, since it may have been sent that way. */
-const asItWasSent = (file: unknown): object[] => {
+const asItWasSent = (file: unknown): KnownDrill[] => {
   try {
-    return isPrivateDrill(file) ? [neutralDrill(file).file] : [];
+    return isPrivateDrill(file) ? drillsIn(neutralDrill(file).file, drillsIn(file)[0].datacenter) : [];
   } catch {
     // A drill that cannot be neutralized was not sent that way either.
     return [];
@@ -52,7 +57,7 @@ const nightOf = ({ title, datacenter }: DrillResult['drill']): KnownDrill[] => {
   const number = nightNumber(title);
   const read = parseScenario(datacenter);
   const night = number !== null && read.ok ? nightFile(read.scenario, number) : null;
-  return night?.ok ? drillsIn([night.file]) : [];
+  return night?.ok ? drillsIn(night.file) : [];
 };
 
 /**
@@ -78,11 +83,12 @@ const recorded = (drill: Drill, result: DrillResult, reason = RECORDED.reason): 
   trace: traceOf(drill, result),
 });
 
-const replayed = (drill: Drill, result: DrillResult): ResultCheck => {
+const replayed = ({ drill, datacenter }: KnownDrill, result: DrillResult): ResultCheck => {
   const { attempt } = result;
   const verdict = judge(drill, attempt);
   const { score, passed } = verdict;
   const isSame = score === result.score;
+  const role = roleOf(drill);
   // The rules have changed since, so another score is no sign of an edit.
   if (!isSame && isOldResult(result))
     return recorded(
@@ -100,27 +106,38 @@ const replayed = (drill: Drill, result: DrillResult): ResultCheck => {
       timeMs: attempt.finishedAt! - drill.takeoverMs,
       mistakes: mistakesIn(drill, attempt, verdict),
       done: doneIn(drill, attempt, verdict),
+      datacenter,
+      ...(role && { role }),
     },
     trace: traceOf(drill, result),
   };
 };
 
-/** Returns the drill of a result. An on-call night is generated again, and added to `drills`. */
-const drillAmong = (drills: KnownDrill[], { drill }: DrillResult): KnownDrill | undefined => {
+/** The drills that were read so far, and the files whose neutral copy is not among them yet. */
+type KnownDrills = { drills: KnownDrill[]; originals: unknown[] };
+
+/** Returns the drill of a result. Nights and neutral copies take long to make, so they are added only when needed. */
+const drillAmong = ({ drills, originals }: KnownDrills, { drill }: DrillResult): KnownDrill | undefined => {
   const find = () => drills.find((known) => known.drill.identity === drill.identity);
   if (!find() && drill.datacenter) drills.push(...nightOf(drill));
+  while (!find() && originals.length > 0) drills.push(...asItWasSent(originals.shift()));
   return find();
 };
 
-const knownDrillsIn = (files: readonly unknown[]): KnownDrill[] =>
-  drillsIn([...files, ...files.flatMap(asItWasSent)]);
+const knownDrillsIn = (files: readonly unknown[]): KnownDrills => ({
+  drills: files.flatMap((file) => drillsIn(file)),
+  originals: [...files],
+});
 
 export const drillOfResult = (result: DrillResult, files: readonly unknown[]): Drill | null =>
   drillAmong(knownDrillsIn(files), result)?.drill ?? null;
 
-const withoutDrill = (drills: readonly KnownDrill[], result: DrillResult): ResultCheck => {
+const withoutDrill = ({ drills }: KnownDrills, result: DrillResult): ResultCheck => {
   if (isOldResult(result)) return OLD_AND_UNKNOWN;
-  return drills.some(({ drill }) => drill.title === result.drill.title) ? OTHER_VERSION : UNKNOWN;
+  // A generated drill has the same title on every datacenter.
+  return drills.some(({ drill }) => drill.title === result.drill.title && !roleOf(drill))
+    ? OTHER_VERSION
+    : UNKNOWN;
 };
 
 /** `files` are the drills that the browser has. Only a replay that gives the same score verifies a result. */
@@ -134,7 +151,7 @@ export const checkResults = (results: readonly DrillResult[], files: readonly un
       return notPlayed('failed', `The attempt belongs to another drill, "${drill.title}".`);
     const impossible = impossibleIn(drill, result.attempt);
     if (impossible !== null) return notPlayed('failed', impossible);
-    return isScoredByEarlierFormat(result, writtenIn) ? recorded(drill, result) : replayed(drill, result);
+    return isScoredByEarlierFormat(result, writtenIn) ? recorded(drill, result) : replayed(known, result);
   };
   return results.map((result) => {
     try {

@@ -1,18 +1,19 @@
 /** Reads what trainers and learners send each other: drills as files or links, agendas and results. */
-import { AGENDA_FORMAT, HAND_IN_FORMAT } from '../../simulation/domain/exercise/formats.ts';
+import { HAND_IN_FORMAT } from '../../simulation/domain/exercise/formats.ts';
 import type { Drill } from '../../simulation/domain/exercise/drill.ts';
-import { resultsIn, type HandIn, type DrillResult } from '../model/result.ts';
+import { resultsIn, type HandIn, type DrillResult, type SavedHandIn } from '../model/result.ts';
 import { CONTENT_ID, dataIn } from '../../lib/one-file/format.ts';
 import type { JsonFile } from '../../simulation/scenario/json-file.ts';
 import type { ScenarioProblem } from '../../simulation/scenario/problems.ts';
 import { isDrill, readDrill } from '../drill/read.ts';
 import { readBytes } from '../../simulation/replay/files/file-bytes.ts';
-import { readShared } from '../../simulation/replay/files/shared-file.ts';
+import { LARGEST_SHARED_MB, readShared } from '../../simulation/replay/files/shared-file.ts';
 import { readAgenda } from './agenda-file.ts';
 import { readResult } from './result-file.ts';
 
-/** Enough for a night on call among thousands of virtual machines. */
-const MAX_BYTES = 8 * 1024 * 1024;
+/** Whatever can be shared as an HTML file must fit, with the app around it. */
+const MAX_MB = 2 * LARGEST_SHARED_MB;
+const MAX_BYTES = MAX_MB * 1024 * 1024;
 
 export type ReceivedDrill =
   | { ok: true; drill: Drill; file: object }
@@ -21,7 +22,7 @@ export type ReceivedDrill =
 export type Received =
   | { kind: 'drills'; drills: { drill: Drill; file: object }[] }
   /** The file of a single result has no `handIn`. */
-  | { kind: 'results'; results: DrillResult[]; handIn?: Pick<HandIn, 'learner' | 'learnerId' | 'items'> }
+  | { kind: 'results'; results: DrillResult[]; handIn?: Omit<SavedHandIn, 'id'> }
   | { kind: 'refused'; reason: string };
 
 export const drillIn = (content: JsonFile): ReceivedDrill => {
@@ -35,14 +36,11 @@ const refused = (reason: string): Received => ({ kind: 'refused', reason });
 const refusedFor = ([{ field, reason, next }]: ScenarioProblem[]): Received =>
   refused(`${field}${field && ': '}${reason} ${next}`);
 
-const ofResults = (file: DrillResult | HandIn): Received =>
-  file.format === HAND_IN_FORMAT
-    ? {
-        kind: 'results',
-        results: resultsIn(file),
-        handIn: { learner: file.learner, learnerId: file.learnerId, items: file.items },
-      }
-    : { kind: 'results', results: [file] };
+const ofResults = (file: DrillResult | HandIn): Received => {
+  if (file.format !== HAND_IN_FORMAT) return { kind: 'results', results: [file] };
+  const { format: _, version: __, results: ___, ...handIn } = file;
+  return { kind: 'results', results: resultsIn(file), handIn };
+};
 
 const ZIP_START = 'PK\u0003\u0004';
 
@@ -60,7 +58,8 @@ const readPage = async (page: string): Promise<Received> => {
 };
 
 export const readHandIn = async (blob: Blob): Promise<Received> => {
-  if (blob.size > MAX_BYTES) return refused('The file is larger than 8 MB, which no result is.');
+  if (blob.size > MAX_BYTES)
+    return refused(`The file is larger than ${MAX_MB} MB, which no result or agenda is.`);
   const bytes = await blob.arrayBuffer().catch(() => null);
   if (bytes === null) return refused('The browser cannot read it. If it is a folder, add the files in it.');
   const start = new TextDecoder().decode(bytes.slice(0, 100));
@@ -75,7 +74,7 @@ export const readHandIn = async (blob: Blob): Promise<Received> => {
     const drill = drillIn(content);
     return drill.ok ? { kind: 'drills', drills: [drill] } : refusedFor(drill.problems);
   }
-  if (Reflect.get(new Object(content.file), 'format') === AGENDA_FORMAT) {
+  if (String(Reflect.get(new Object(content.file), 'format')).startsWith('failover-lab-agenda/')) {
     const agenda = readAgenda(content.file);
     return agenda.ok ? { kind: 'drills', drills: agenda.drills } : refusedFor(agenda.problems);
   }

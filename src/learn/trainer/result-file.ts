@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { nightNumber, FULL_SCORE } from '../../simulation/domain/exercise/drill.ts';
 import { EVIDENCE_KINDS } from '../../simulation/domain/exercise/evidence.ts';
+import { DRILL_ROLES } from '../model/drill-role.ts';
 import { LONGEST_NAME, MAX_ITEMS, SCORING, type HandIn, type DrillResult } from '../model/result.ts';
 import { HAND_IN_FORMAT, RESULT_FORMAT } from '../../simulation/domain/exercise/formats.ts';
 import { cleanLine, isReadable } from '../../simulation/domain/names.ts';
@@ -86,12 +87,16 @@ const resultFile = z.object({
 
 const handInFile = resultFile.pick({ version: true, learner: true, learnerId: true, savedAt: true }).extend({
   format: z.literal(HAND_IN_FORMAT),
+  agenda: z.string().max(200).transform(cleanLine).exactOptional(),
+  datacenter: z.string().max(200).transform(cleanLine).exactOptional(),
   items: z
     .array(
       z.object({
         kind: z.enum(['lesson', 'drill']),
         title: z.string().max(200),
         done: z.enum(['completed', 'watched']).exactOptional(),
+        identity: z.string().max(64).exactOptional(),
+        role: z.enum(DRILL_ROLES).exactOptional(),
       }),
     )
     .max(MAX_ITEMS),

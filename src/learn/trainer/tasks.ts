@@ -5,6 +5,7 @@ import { contentOfLink } from '../../simulation/replay/files/link-text.ts';
 import { neutralAgenda, readAgenda } from './agenda-file.ts';
 import { checkResults, drillOfResult } from './check-results.ts';
 import { writeHandIn } from './hand-in.ts';
+import { agendaFor, furtherNight } from './make-agenda.ts';
 import { neutralDrill, neutralResult } from './neutral-drill.ts';
 import { proposeChecks, proposeSigns } from './propose.ts';
 import { drillIn, readHandIn } from './received.ts';
@@ -31,6 +32,8 @@ export const trainerTasks = {
   checkResults,
   drillOfResult,
   nightFile,
+  agendaFor,
+  furtherNight,
   neutralDrill,
   neutralAgenda,
   neutralResult,

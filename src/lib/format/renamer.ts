@@ -90,6 +90,10 @@ export const renamer = (replacements: readonly Replacement[]): Rename => {
   };
 };
 
+export const distinctReplacements = (all: readonly Replacement[]): Replacement[] => [
+  ...new Map(all.map((one) => [JSON.stringify(one), one])).values(),
+];
+
 /** Copies plain data with every text in it renamed. */
 export const renamedTexts = <T>(value: T, rename: Rename): T =>
   JSON.parse(JSON.stringify(value), (_, inner: unknown) =>

@@ -13,10 +13,10 @@ const drawWatched = (watched: WatchedStrikeProps) => (
   </DialogPart>
 );
 
-export function Continuity({ files, tab, onTab, goTo, onOpen, onPrint, onPresent }: ViewContext) {
+export function Continuity({ files, tab, onTab, goTo, onOpen, onAgenda, onPrint, onPresent }: ViewContext) {
   return (
     <ContinuityView
-      {...{ tab, onTab, goTo, drawWatched }}
+      {...{ tab, onTab, goTo, drawWatched, onAgenda }}
       source={continuitySourceOf(files)}
       onSetup={(start) => onOpen({ kind: 'setup', ...start })}
       onReport={() => onPrint('continuity')}

@@ -2,7 +2,12 @@
 import { argumentsWith } from '../domain/actions.ts';
 import { DEFAULT_CROSS_SITE_HEARTBEAT } from '../domain/clusters/cluster-networks.ts';
 import type { Condition } from '../domain/replay/condition.ts';
-import { AGENDA_FORMAT, PROGRESS_FORMAT, HAND_IN_FORMAT, RESULT_FORMAT } from '../domain/exercise/formats.ts';
+import {
+  AGENDA_FORMATS,
+  PROGRESS_FORMAT,
+  HAND_IN_FORMAT,
+  RESULT_FORMAT,
+} from '../domain/exercise/formats.ts';
 import { DRILL_FORMAT_PREFIX } from '../domain/exercise/drill.ts';
 import type { Scenario, TimedAction } from '../domain/scenario.ts';
 import { shown } from '../domain/text/shown.ts';
@@ -35,7 +40,7 @@ const OWN_FIELDS = Object.keys(datacenterFile.shape).filter(
 const CLASS_FILES = new Map<unknown, string>([
   [RESULT_FORMAT, 'the result of a drill'],
   [HAND_IN_FORMAT, 'the work that a learner handed in'],
-  [AGENDA_FORMAT, 'the agenda of a class'],
+  ...AGENDA_FORMATS.map((format) => [format, 'the agenda of a class'] as const),
 ]);
 
 /** Recognizes JSON that this version cannot read as a datacenter. Then this is the only problem worth reporting. */

@@ -6,6 +6,8 @@ const REPORT = 'The report lists the events, outages and cost of the whole histo
 const NOTES = 'With real names, this includes all text that was typed in Connect, even text that was lost.';
 const DRILL =
   'the whole datacenter of the drill, its solution and its texts. In the texts, only the names of objects can be replaced.';
+const AGENDA =
+  'the whole datacenter of the agenda with its runbook, and each of your drills with its datacenter, solution and texts. In the texts, only the names of objects can be replaced.';
 
 const PAGE = 'The HTML file opens in a browser, without a server or a network.';
 const PACKAGE = 'The package is for a learning platform that supports SCORM 1.2.';
@@ -76,17 +78,17 @@ export const EXPORTS = {
   drillPackage: { title: 'Save as SCORM package', contains: `${PACKAGE} It contains ${DRILL}` },
   agendaPage: {
     title: 'Save as HTML file',
-    contains: `${PAGE} For each of your own drills, it contains ${DRILL}`,
+    contains: `${PAGE} It contains ${AGENDA}`,
   },
   agendaPackage: {
     title: 'Save as SCORM package',
-    contains: `${PACKAGE} For each of your own drills, it contains ${DRILL}`,
+    contains: `${PACKAGE} It contains ${AGENDA}`,
   },
   agendaFile: {
     title: 'Save the agenda',
-    contains: `For each of your own drills, the file contains ${DRILL}`,
+    contains: `The file contains ${AGENDA}`,
   },
-  agendaLink: { title: 'Copy link', contains: `For each of your own drills, the link contains ${DRILL}` },
+  agendaLink: { title: 'Copy link', contains: `The link contains ${AGENDA}` },
   result: {
     title: 'Save result',
     contains:

@@ -44,7 +44,7 @@ export function DialogNotices() {
 }
 
 function NoticeLine({ notice }: { notice: ShownNotice }) {
-  const { id, kind, title, text, next, action, fades = kind === 'info' && !action } = notice;
+  const { id, kind, title, text, next, action, also, fades = kind === 'info' && !action } = notice;
   const { revise } = useNotices();
   const close = () => revise((one) => (one.id === id ? null : one));
   const expire = useEffectEvent(close);
@@ -54,6 +54,16 @@ function NoticeLine({ notice }: { notice: ShownNotice }) {
     const timer = setTimeout(() => expire(), SHOWN_MS);
     return () => clearTimeout(timer);
   }, [fades, isHeld]);
+  const link = ({ label, run }: NonNullable<typeof action>) => (
+    <LinkButton
+      onClick={() => {
+        close();
+        run();
+      }}
+    >
+      {label}
+    </LinkButton>
+  );
   return (
     <div
       className={`ui-notice ui-status-${kind}`}
@@ -66,16 +76,8 @@ function NoticeLine({ notice }: { notice: ShownNotice }) {
       <Icon name={kind === 'good' ? 'check' : kind} className="ui-status-shape" />
       <p>
         <strong>{title}</strong> <span>{text}</span> {next && <span>{next} </span>}
-        {action && (
-          <LinkButton
-            onClick={() => {
-              close();
-              action.run();
-            }}
-          >
-            {action.label}
-          </LinkButton>
-        )}
+        {action && link(action)}
+        {also && <> · {link(also)}</>}
       </p>
       <button type="button" className="ui-tool-button" aria-label={`Close notice: ${title}`} onClick={close}>
         <Icon name="close" size={12} />

@@ -5,12 +5,16 @@
 import { createContext, useContext, useState, type ReactNode } from 'react';
 import { createStore } from 'zustand/vanilla';
 
+type NoticeAction = { label: string; run: () => void };
+
 export type Notice = {
   kind: 'info' | 'error' | 'busy' | 'good';
   title: string;
   text: string;
   next?: string;
-  action?: { label: string; run: () => void };
+  action?: NoticeAction;
+  /** A second link, after `action`. */
+  also?: NoticeAction;
   /** The id of the job or fault that the notice concerns, or `now` if it describes the datacenter at this instant. */
   about?: string;
   /** Whether the notice closes automatically. By default, only an `info` notice without a button does. */

@@ -30,7 +30,7 @@ import {
 import { earlierAgendaId, earlierAgendaIn } from './earlier-agenda.ts';
 import { browserLearnerId } from './learner-id.ts';
 
-export type OfferedAgenda = Pick<Agenda, 'title' | 'items'>;
+export type OfferedAgenda = Pick<Agenda, 'title' | 'items' | 'datacenter'>;
 
 type Agendas = StoredAgendas & {
   isLoaded: boolean;
@@ -118,7 +118,8 @@ const rememberedChoice = (): Agendas['chosen'] => {
 
 /** Makes an agenda that of this window, with the items of `offered`. Without an id, the window asks again. */
 export const chooseAgenda = (chosen: Agendas['chosen'], offered?: OfferedAgenda): void => {
-  if (chosen && offered) changeAgenda(chosen, { title: offered.title, items: offered.items });
+  if (chosen && offered)
+    changeAgenda(chosen, { title: offered.title, items: offered.items, datacenter: offered.datacenter });
   setState({ chosen });
   try {
     sessionStorage.setItem(choiceKey(), chosen === null ? 'none' : (chosen ?? ''));

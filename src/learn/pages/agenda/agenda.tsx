@@ -24,15 +24,17 @@ export function LearnerAgenda({ agenda, own }: LearnerAgendaProps) {
   });
   const handIn = async (learner: string) => {
     const items = rows.map((row) => ({ ...row, attempts: attemptsAt(agenda, row.id) }));
-    const work = { learner, learnerId: agenda.learnerId, savedAt: new Date().toISOString(), items };
-    const about = agenda.title || 'Agenda';
+    const { learnerId, title, datacenter } = agenda;
+    const savedAt = new Date().toISOString();
+    const work = { learner, learnerId, savedAt, agenda: title, datacenter: datacenter?.name, items };
+    const write = async (isNeutral: boolean) => {
+      const { file, names } = await askTrainer('writeHandIn', [work, isNeutral]);
+      return { ...resultExportContent(file, file.agenda ?? 'Agenda'), names };
+    };
     const exportRequest = {
-      isReal: rows.some(({ file }) => isPrivateDrill(file)),
-      real: async () => resultExportContent((await askTrainer('writeHandIn', [work])).file, about),
-      neutral: async () => {
-        const { file, names } = await askTrainer('writeHandIn', [work, true]);
-        return { ...resultExportContent(file, about), names };
-      },
+      isReal: datacenter?.isPrivate === true || rows.some(({ file }) => isPrivateDrill(file)),
+      real: () => write(false),
+      neutral: () => write(true),
     };
     return (await exportData({ kind: 'result', ...exportRequest })) === 'sent';
   };

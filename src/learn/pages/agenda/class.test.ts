@@ -68,7 +68,7 @@ const shownGrid = async () => {
 };
 
 it.each([
-  [{ format: 'failover-lab-agenda/2' }, 'format', 'newer version'],
+  [{ format: 'failover-lab-agenda/3' }, 'format', 'newer version'],
   [{ items: [] }, 'items', 'missing or invalid'],
   [{ items: ['why-quorum', { format: 'failover-lab-drill/1' }] }, 'items[1]', ''],
 ])(

@@ -1,6 +1,8 @@
 /** Describes an agenda from a link or a file, and asks whose it is. */
-import { useMutation } from '@tanstack/react-query';
 import { useCallback } from 'react';
+import { useOpening } from '../../../console/api-hooks/opening.ts';
+import type { LazyFiles } from '../../../console/datacenters/lazy-files.ts';
+import { openSetup } from './open-setup.ts';
 import { LearnerDialog } from '../../views/agenda/learner-dialog.tsx';
 import type { ReadAgenda } from '../../trainer/agenda-file.ts';
 import { askTrainer } from '../../trainer/client.ts';
@@ -12,7 +14,12 @@ import { saveDrill } from '../trainer/saved-drills.ts';
 import { isOnPlatform } from './agenda-database.ts';
 import { beginAgenda, chooseAgenda, useAgenda, useAgendas } from './agenda-store.ts';
 
-type IncomingAgendaProps = { from: IncomingSource; onLearn: () => void; onClose: () => void };
+type IncomingAgendaProps = {
+  files: LazyFiles;
+  from: IncomingSource;
+  onLearn: () => void;
+  onClose: () => void;
+};
 
 const ON_PLATFORM = {
   field: '',
@@ -22,38 +29,43 @@ const ON_PLATFORM = {
 
 function Confirm({
   read,
+  files,
   onLearn,
   onClose,
 }: Omit<IncomingAgendaProps, 'from'> & { read: ReadAgenda & { ok: true } }) {
   const agendas = useAgendas((state) => state.agendas);
-  const { mutate, error, isPending } = useMutation({
-    mutationFn: async (choose: () => void) => {
-      for (const drill of read.drills) await saveDrill(drill);
-      choose();
-      onLearn();
-    },
-  });
+  const { start, problem, isLost, kept } = useOpening(async (choose: () => void, keep) => {
+    for (const drill of read.drills) await saveDrill(drill);
+    const opened = read.setup ? await openSetup(await files(), read.setup, keep) : ({ ok: true } as const);
+    if (opened.ok) choose();
+    return opened;
+  }, onLearn);
   return (
     <LearnerDialog
       agenda={read}
       begun={agendas}
-      onContinue={(id) => mutate(() => chooseAgenda(id, read))}
-      onBegin={(name) => !isPending && mutate(() => beginAgenda(name, read))}
+      onContinue={(id) => void start(() => chooseAgenda(id, read))}
+      onBegin={(name) => void start(() => beginAgenda(name, read))}
       onClose={onClose}
       otherButton={<Button onClick={onClose}>Cancel</Button>}
     >
+      {read.setup && kept && <p>{kept}</p>}
       {agendas.some(({ items }) => items.some((id) => !read.items.includes(id))) && (
         <p>
           If you continue, this agenda replaces your earlier one. To hand that one in later, open its link
           again.
         </p>
       )}
-      {error && <FormProblem>{error.message}</FormProblem>}
+      {problem !== null && (
+        <FormProblem>
+          {problem} {isLost && 'To open the agenda anyway, begin or continue it again.'}
+        </FormProblem>
+      )}
     </LearnerDialog>
   );
 }
 
-export function IncomingAgenda({ from, onLearn, onClose }: IncomingAgendaProps) {
+export function IncomingAgenda({ files, from, onLearn, onClose }: IncomingAgendaProps) {
   const read = useRead(
     useCallback(() => askTrainer('readAgenda', [from.type === 'link' ? from.hash : from.bytes]), [from]),
   );
@@ -61,5 +73,5 @@ export function IncomingAgenda({ from, onLearn, onClose }: IncomingAgendaProps) 
   if (read === null || !isLoaded) return <ReadingDialog from={from} onClose={onClose} />;
   if (!read.ok || isOnPlatform())
     return <RefusedDialog from={from} problems={read.ok ? [ON_PLATFORM] : read.problems} onClose={onClose} />;
-  return <Confirm read={read} onLearn={onLearn} onClose={onClose} />;
+  return <Confirm read={read} files={files} onLearn={onLearn} onClose={onClose} />;
 }

@@ -1,7 +1,7 @@
 import { KIND_NAMES, type LearnItem } from '../../model/item.ts';
 import type { HandedItem } from '../../model/result.ts';
 import { TOPICS } from '../../model/topics.ts';
-import type { AgendaOffer } from '../../views/agenda/agenda-dialog.tsx';
+import type { AgendaOffer } from '../../views/agenda/agenda-items.tsx';
 import { localTime } from '../../views/trainer/local-time.ts';
 import type { FileEntry } from '../../../simulation/replay/files/file-store.ts';
 import { ITEMS } from '../catalog.ts';

@@ -1,6 +1,6 @@
 /** Sends a drill or an agenda as a link, a file, an HTML file or a SCORM package. */
 import { useQuery } from '@tanstack/react-query';
-import type { AgendaFile } from '../../model/agenda.ts';
+import { isPrivateAgenda, type AgendaFile } from '../../model/agenda-file.ts';
 import { isPrivateDrill } from '../../../simulation/domain/import/real-names.ts';
 import { OWN_QUERY } from '../../views/trainer/own-query.ts';
 import { formatCount } from '../../../lib/format/format.ts';
@@ -60,15 +60,18 @@ const neutralLink = async (kind: Kind, original: object) => {
   return { ...(text === null ? { ...asFile(kind, file), warning: aboutLink(kind, null) } : { text }), names };
 };
 
+/** `onSend` is called when any of the forms is chosen. */
+type SendProps = { kind: Kind; file: object; isReal: boolean; onSend?: () => void };
+
 export function SendDrill({ file }: { file: object }) {
   return <Send kind="drill" file={file} isReal={isPrivateDrill(file)} />;
 }
 
-export function SendAgenda({ file }: { file: AgendaFile }) {
-  return <Send kind="agenda" file={file} isReal={file.items.some(isPrivateDrill)} />;
+export function SendAgenda({ file, onSend }: Pick<SendProps, 'onSend'> & { file: AgendaFile }) {
+  return <Send kind="agenda" file={file} isReal={isPrivateAgenda(file)} onSend={onSend} />;
 }
 
-function Send({ kind, file, isReal }: { kind: Kind; file: object; isReal: boolean }) {
+function Send({ kind, file, isReal, onSend }: SendProps) {
   const { data: link } = useQuery({
     queryKey: ['link', file],
     queryFn: () => linkOf(kind, file),
@@ -87,8 +90,13 @@ function Send({ kind, file, isReal }: { kind: Kind; file: object; isReal: boolea
     });
   return (
     <div className="trainer-stack">
-      <div className="trainer-buttons">
-        <Button onClick={() => save('Page')}>Save as HTML file</Button>
+      <div
+        className="trainer-buttons"
+        onClickCapture={({ target, currentTarget }) => target !== currentTarget && onSend?.()}
+      >
+        <Button look={kind === 'agenda' ? 'primary' : 'plain'} onClick={() => save('Page')}>
+          Save as HTML file
+        </Button>
         <Button onClick={() => save('Package')}>Save as SCORM package</Button>
         <Button onClick={() => save('File')}>Save as JSON file</Button>
         {link && (

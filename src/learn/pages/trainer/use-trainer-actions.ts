@@ -3,7 +3,7 @@ import { NEW_DRAFT } from '../../model/draft.ts';
 import { openDraft, useDrillDraft } from '../../views/trainer/draft-store.ts';
 import type { Action } from '../../../console/ui/menus/action.ts';
 import { chooseFile } from '../../../console/datacenters/choose-file.ts';
-import type { OpenedDialog } from '../learn-dialog.ts';
+import { SETUP_AGENDA, type OpenedDialog } from '../learn-dialog.ts';
 import type { Exercises } from '../../../console/datacenters/exercises.ts';
 
 /**
@@ -19,6 +19,7 @@ export const useTrainerActions = (exercises: Exercises, onOpen: (dialog: OpenedD
   };
   const unfinished = draft?.step === 'send' ? null : draft;
   const actions: Action[] = [
+    { id: 'setup-agenda', label: 'Agenda for this datacenter…', run: () => onOpen(SETUP_AGENDA) },
     { id: 'agenda', label: 'Agenda for a class…', run: () => onOpen({ kind: 'agenda' }) },
     {
       id: 'new-drill',

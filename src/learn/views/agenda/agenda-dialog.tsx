@@ -1,41 +1,53 @@
-/**
- * Lets a trainer select the lessons and drills of an agenda. The selection is stored, so that the agenda can be changed
- * or sent again.
- */
-import { useState, type ReactNode } from 'react';
-import { LONGEST_TITLE, type AgendaFile } from '../../model/agenda.ts';
-import { AGENDA_FORMAT } from '../../../simulation/domain/exercise/formats.ts';
+/** Lets a trainer make an agenda for the open datacenter or put one together, change it, and send it. */
+import type { ReactNode } from 'react';
+import { isTooLarge, LONGEST_TITLE, type AgendaDraft, type AgendaFile } from '../../model/agenda-file.ts';
+import { MAX_ITEMS } from '../../model/result.ts';
 import { Button } from '../../../console/ui/controls/button.tsx';
+import { FormProblem } from '../../../console/ui/controls/form-row.tsx';
+import { ProgressBar } from '../../../console/ui/controls/progress-bar.tsx';
 import { Dialog } from '../../../console/ui/layout/dialog.tsx';
-import { useStored } from '../../../console/ui/stored.ts';
-import { DraftTextField, Tick } from '../trainer/fields.tsx';
+import { DraftTextField } from '../trainer/fields.tsx';
+import { AgendaItems, type AgendaOffer } from './agenda-items.tsx';
 import './agenda.css';
 
-/** `file` is set for a drill that does not ship with the app. */
-export type AgendaOffer = { id: string; group: string; title: string; facts: string; file?: object };
+/** `draft` is the agenda as far as it has been made. */
+export type AgendaWork = { fraction: number; text: string; draft?: AgendaDraft };
 
-type AgendaDialogProps = {
-  offers: readonly AgendaOffer[];
-  send: (file: AgendaFile) => ReactNode;
-  onClose: () => void;
+export type AgendaEditing = {
+  draft: AgendaDraft;
+  /** Nothing can be changed meanwhile. */
+  work: AgendaWork | null;
+  problem: string | null;
+  onChange: (file: AgendaFile) => void;
+  onMake: () => void;
+  onNight: () => void;
+  onClear: () => void;
+  /** Brings back the agenda that was just replaced or cleared. */
+  onRestore: (() => void) | null;
 };
 
-const isTexts = (value: unknown): value is string[] =>
-  Array.isArray(value) && value.every((one) => typeof one === 'string');
+type Props = AgendaEditing & { offers: readonly AgendaOffer[]; send: ReactNode; onClose: () => void };
 
-export function AgendaDialog({ offers, send, onClose }: AgendaDialogProps) {
-  const [title, setTitle] = useState('');
-  const [ticked, setTicked] = useStored('failover-lab.agenda-items', [], isTexts);
-  const chosen = ticked.flatMap((id) => offers.find((one) => one.id === id) ?? []);
-  const tick = (offer: AgendaOffer) => (
-    <Tick
-      key={offer.id}
-      isOn={chosen.includes(offer)}
-      onChange={(isOn) => setTicked(isOn ? [...ticked, offer.id] : ticked.filter((id) => id !== offer.id))}
-    >
-      {chosen.includes(offer) && <b>{chosen.indexOf(offer) + 1}. </b>}
-      {offer.title} <small className="ui-muted">{offer.facts}</small>
-    </Tick>
+function Sending({ work, draft: { file }, send }: Props) {
+  if (work)
+    return (
+      <p role="status">
+        <ProgressBar label="Progress" fraction={work.fraction} text={work.text} />
+      </p>
+    );
+  if (isTooLarge(file))
+    return <FormProblem>The agenda is too large to send. Remove some drills.</FormProblem>;
+  return file.items.length > 0 && send;
+}
+
+export function AgendaDialog(props: Props) {
+  const { draft, work, problem, offers, onChange, onRestore, onClose } = props;
+  const { file, leftOut } = draft;
+  const { title, datacenter, items } = file;
+  const button = (label: string, run: () => void, isPossible = true) => (
+    <Button aria-disabled={work !== null || !isPossible} onClick={() => !work && isPossible && run()}>
+      {label}
+    </Button>
   );
   return (
     <Dialog
@@ -43,30 +55,47 @@ export function AgendaDialog({ offers, send, onClose }: AgendaDialogProps) {
       open
       wide
       onClose={onClose}
-      description="Tick lessons and drills in the order in which your class should take them, then send one file or link."
+      description={
+        datacenter
+          ? `The agenda opens on “${Reflect.get(datacenter, 'name')}”, and contains its setup.`
+          : 'Make an agenda for the open datacenter, or tick lessons and drills. Then send one file or link.'
+      }
       buttons={
         <>
-          <Button disabled={chosen.length === 0} onClick={() => setTicked([])}>
-            Clear the ticks
-          </Button>
+          {onRestore && button('Back to the earlier agenda', onRestore)}
+          {button('Clear', props.onClear, items.length > 0)}
           <Button onClick={onClose}>Close</Button>
         </>
       }
     >
-      <DraftTextField label="Title" max={LONGEST_TITLE} value={title} onChange={setTitle} />
-      <div className="agenda-offers">
-        {Array.from(
-          Map.groupBy(offers, ({ group }) => group),
-          ([group, members]) => (
-            <fieldset key={group}>
-              <legend>{group}</legend>
-              {members.map(tick)}
-            </fieldset>
-          ),
-        )}
+      {/* Hides changes from the dialog, because they are stored, and closing loses none. */}
+      <div className="trainer-stack" onChange={(event) => event.stopPropagation()}>
+        <div className="agenda-head">
+          <div inert={work !== null}>
+            <DraftTextField
+              label="Title"
+              max={LONGEST_TITLE}
+              value={title}
+              onChange={(typed) => onChange({ ...file, title: typed })}
+            />
+          </div>
+          {datacenter && button('Add a night', props.onNight, items.length < MAX_ITEMS)}
+          {button(datacenter ? 'Make it again' : 'Make it for this datacenter', props.onMake)}
+        </div>
+        <div inert={work !== null}>
+          <AgendaItems
+            {...{ items, datacenter, offers }}
+            onChange={(next) => onChange({ ...file, items: next })}
+          />
+        </div>
+        {leftOut.map((text) => (
+          <p key={text}>
+            <b>Left out.</b> {text}
+          </p>
+        ))}
+        {problem !== null && <FormProblem>{problem}</FormProblem>}
+        <Sending {...props} />
       </div>
-      {chosen.length > 0 &&
-        send({ format: AGENDA_FORMAT, title, items: chosen.map(({ id, file }) => file ?? id) })}
     </Dialog>
   );
 }

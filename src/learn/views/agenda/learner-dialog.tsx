@@ -14,7 +14,7 @@ import './agenda.css';
 
 type LearnerDialogProps = {
   /** The agenda that a new learner begins. */
-  agenda: Pick<Agenda, 'title' | 'items'>;
+  agenda: Pick<Agenda, 'title' | 'items' | 'datacenter'>;
   begun: readonly SavedAgenda[];
   onContinue: (id: string) => void;
   onBegin: (name: string) => void;
@@ -48,7 +48,7 @@ export function LearnerDialog(props: LearnerDialogProps) {
       title={agenda.title ? `Agenda: ${agenda.title}` : 'Agenda'}
       open
       onClose={onClose}
-      description={`Your trainer has chosen ${formatQuantity(agenda.items.length, 'item')} for you. This browser keeps the work of each learner apart.`}
+      description={`Your trainer has chosen ${formatQuantity(agenda.items.length, 'item')} for you${agenda.datacenter ? `, on “${agenda.datacenter.name}”` : ''}. This browser keeps the work of each learner apart.`}
       buttons={otherButton}
     >
       <form

@@ -33,6 +33,7 @@ const opened = (scenario: Scenario, playOnce = playWholesaler, firstTab: string 
       onTab,
       source,
       onSetup,
+      onAgenda: () => {},
       drawWatched: nothing,
       onReport: nothing,
       onPresent: nothing,

@@ -31,6 +31,7 @@ type Props = Pick<ViewProps, 'tab' | 'onTab' | 'goTo'> & {
   drawWatched: (props: WatchedStrikeProps) => ReactNode;
   onSetup: (start: SetupStart) => void;
   onReport: () => void;
+  onAgenda: () => void;
   onPresent: (continuity: { table: Continuity; setup: Scenario }) => void;
 };
 
@@ -107,6 +108,7 @@ export function ContinuityView(props: Props) {
     ...(isColumn ? [present] : []),
     { id: 'setup', label: 'Change services in Setup…', run: () => props.onSetup({ section: 'services' }) },
     { id: 'figures', label: 'Change all figures…', run: onFigures },
+    { id: 'agenda', label: 'Agenda for this datacenter…', run: props.onAgenda },
   ];
   return (
     <PlanPage

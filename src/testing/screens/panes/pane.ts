@@ -23,6 +23,7 @@ export const AROUND = {
   onDialog: noted('onDialog'),
   onFaults: noted('onFaults'),
   onHeal: noted('onHeal'),
+  onAgenda: noted('onAgenda'),
   onImport: noted('onImport'),
   onImportAgain: noted('onImportAgain'),
   onInject: noted('onInject'),

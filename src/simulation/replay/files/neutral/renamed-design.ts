@@ -12,7 +12,7 @@ import { replacerWith } from './fields.ts';
 /** The actions of all branches. */
 export type SavedHistory = Pick<Saved, 'actions' | 'branches'>;
 
-const TITLE = 'Datacenter';
+export const NEUTRAL_TITLE = 'Datacenter';
 
 const checked = (scenario: Scenario): Scenario => {
   const read = parseScenario(toFile(scenario));
@@ -32,7 +32,7 @@ export const renamedDesign = (file: Scenario, { actions, branches = [] }: SavedH
   const timed = { ...design, orders: timedActionsOf(file), randomFaults: [] };
   const scenario = checked({
     ...replaced(timed),
-    name: TITLE,
+    name: NEUTRAL_TITLE,
     ...(namesInFilesOf(file) && { namesInFiles: NO_NAMES }),
     ...(hasRealNames(file) && { realNames: false }),
   });
@@ -42,7 +42,7 @@ export const renamedDesign = (file: Scenario, { actions, branches = [] }: SavedH
   });
   // Visits all actions up front, because some names are numbered when they are first seen.
   journal.forEach(renamedAction);
-  names.note(name, TITLE);
+  names.note(name, NEUTRAL_TITLE);
   branches.forEach((branch, index) => names.note(branch.name, branchName(branch, index)));
   return {
     scenario,

@@ -22,6 +22,7 @@ const pages = [
   'src/testing/README.md',
   'src/console/view-models/layout/README.md',
   'bench/README.md',
+  'e2e/README.md',
   'src/principles.md',
   'src/recipes.md',
   'src/simulation/domain/glossary.md',

@@ -8,7 +8,15 @@ const stateText = ({ health, assumed }: StoreRow): string =>
   assumed && health.status === 'ok' ? 'Assumed' : health.says;
 
 export const STORE_COLUMNS: readonly GridColumn<StoreRow>[] = [
-  { id: 'name', title: 'Name', width: 110, narrow: 110, names: true, value: ({ name }) => name },
+  {
+    id: 'name',
+    title: 'Name',
+    width: 110,
+    narrow: 110,
+    names: true,
+    word: 'backupStore',
+    value: ({ name }) => name,
+  },
   {
     id: 'state',
     title: 'State',
@@ -18,7 +26,13 @@ export const STORE_COLUMNS: readonly GridColumn<StoreRow>[] = [
     render: (row) => <StatusBadge status={row.health.status} text={stateText(row)} />,
   },
   { id: 'place', title: 'Place', width: 120, names: true, value: ({ place }) => place },
-  { id: 'protection', title: 'Protection', width: 95, value: ({ protection }) => protection },
+  {
+    id: 'protection',
+    title: 'Protection',
+    width: 95,
+    word: 'immutableBackup',
+    value: ({ protection }) => protection,
+  },
   { id: 'schedule', title: 'Schedule', width: 115, optional: 1, value: ({ schedule }) => schedule },
   {
     id: 'points',

@@ -227,6 +227,7 @@ const entries = {
     text: 'The time in which users could not reach a virtual machine. It is planned when an administrator caused it, for example with a migration, and unplanned otherwise.',
     example:
       'After a failover, VM-SQL01 is Running after 15 s, but available only after 97 s, when SQL Server has started.',
+    also: ['RTO'],
   },
   savedState: {
     title: 'Saved State',
@@ -296,6 +297,18 @@ const entries = {
     title: 'Backup',
     text: 'A copy of a virtual machine outside its storage. A cluster and a checkpoint do not help when a LUN is gone; a restore does, and loses the work since the backup.',
     example: 'The backup is from 22:00 and the LUN is lost at 10:00, so a restore loses 12 hours of work.',
+  },
+  backupStore: {
+    title: 'Backup store',
+    text: 'Where scheduled backups are kept, such as a NAS, a cloud account or a set of tapes. Its place decides whether they survive a fire, and its protection whether they survive ransomware.',
+    example: 'A NAS in the server room survives a destroyed array, but not a fire in that room.',
+    also: ['repository'],
+  },
+  immutableBackup: {
+    title: 'Immutable backup',
+    text: 'A backup that not even an administrator can change or delete until it expires. Ransomware deletes all online backups, and the offline one that is still plugged in, but no immutable one.',
+    example: 'After an attack, the NAS is empty, while the immutable cloud store still has all its backups.',
+    also: ['locked', 'offline backup'],
   },
   replication: {
     title: 'Replication',

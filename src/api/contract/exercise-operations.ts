@@ -62,6 +62,11 @@ const exerciseRequest = z
 
 const check = { kind: z.enum(['goal', 'limit']), points: z.number(), text: z.string() };
 
+const serviceFigures = z.object({
+  downtimeMs: z.int().nullable().meta({ description: 'null: the service is not back at the end' }),
+  lostWorkMs: z.int().nullable().meta({ description: 'null: all its work is lost' }),
+});
+
 const verdict = z.object({
   score: z.number(),
   passed: z.boolean(),
@@ -106,6 +111,12 @@ const verdict = z.object({
     .array(z.object({ name: z.string(), downtime: z.string() }))
     .optional()
     .meta({ description: 'Guest clusters whose application was unavailable, and for how long, in words' }),
+  services: z
+    .array(serviceFigures.extend({ name: z.string(), runbook: serviceFigures }))
+    .optional()
+    .meta({
+      description: 'After a disaster: the services that were down, beside what the solution achieves',
+    }),
   parStillDown: z.int().optional().meta({ description: 'The same for the solution' }),
   repairs: z.array(
     z.object({ text: z.string(), outcome: z.enum(['helped', 'useless', 'late', 'overtaken']) }),

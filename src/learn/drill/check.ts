@@ -22,15 +22,24 @@ import { DOWNTIME_OF, FIGURES, IN_BRACES, MACHINES_ON } from './figure-names.ts'
 import type { ParsedDrillFile } from './schema.ts';
 import { withPoolsAsArrays } from '../../simulation/scenario/pools.ts';
 
-const MAX_DAYS = 7;
+export const MAX_DAYS = { ordinary: 7, disaster: 365 };
 
 const checkFrame = ({
-  file: { datacenter, takeover, checks, questions },
+  file: { datacenter, takeover, checks, questions, disaster, seat },
   report,
 }: DrillCheckContext): void => {
   const { until, randomFaults, expect } = datacenter;
-  if (until > MAX_DAYS * DAY)
-    report(['datacenter', 'until'], `A drill can last ${MAX_DAYS} days at most.`, 'Choose an earlier end.');
+  const days = disaster ? MAX_DAYS.disaster : MAX_DAYS.ordinary;
+  if (disaster && disaster.at > takeover)
+    report(['disaster', 'at'], 'The disaster strikes after the takeover.', 'Choose an earlier time.');
+  if (disaster && seat)
+    report(
+      ['seat'],
+      'After a disaster, the console shows the whole datacenter.',
+      'Remove "seat" or "disaster".',
+    );
+  if (until > days * DAY)
+    report(['datacenter', 'until'], `A drill can last ${days} days at most.`, 'Choose an earlier end.');
   if (takeover >= until)
     report(
       ['takeover'],

@@ -58,8 +58,12 @@ const costliestOf = (
     text: [
       `${when[0].toUpperCase()}${when.slice(1)}, you ${inputText(moment)}${values}.`,
       ...(fatal ? ['This failed the drill.'] : []),
-      moment.loss?.text ?? 'This was not needed.',
-    ].join(' '),
+      moment.note
+        ? `${moment.note}.`
+        : (moment.loss?.text ?? (moment.kind === 'taken' ? 'This was not needed.' : '')),
+    ]
+      .join(' ')
+      .trim(),
     costMs: Math.max(0, downtimeBesides(run, excused).ms - downtimeBesides(retry.run, excused).ms),
     retryAt: retry.at,
     ...(fatal && { failed: true }),

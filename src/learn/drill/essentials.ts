@@ -14,7 +14,7 @@ import { formatCount, formatQuantity } from '../../lib/format/format.ts';
 import { sum } from '../../lib/format/numbers.ts';
 import { questionParts } from './answers.ts';
 import { causesLeftIn, type Harm } from './harm/handover.ts';
-import { allowedBy, harmsIn, describeHarms, lastingHarmsIn } from './harm/harms.ts';
+import { allowedBy, harmsIn, describeHarms, lastingHarmsIn, harmsToSparedIn } from './harm/harms.ts';
 import { playSolution, type PlayedAttempt } from './play.ts';
 import type { DrillRun } from './run.ts';
 import type { ScorePart } from './score.ts';
@@ -49,7 +49,8 @@ const unexcused = <T extends { id: string }>(
 };
 
 /** Only a drill with a fault to find offers evidence, so only such a drill can demand it. */
-const needsEvidence = ({ seat, repairs }: Drill): boolean => seat !== undefined || repairs.length > 0;
+export const needsEvidence = ({ seat, repairs, disaster }: Drill): boolean =>
+  !disaster && (seat !== undefined || repairs.length > 0);
 
 const ofAnswers = (drill: Drill, { attempt }: PlayedAttempt): string[] => {
   const open = drill.questions.filter((_, index) => (attempt.answers[index] ?? null) === null).length;
@@ -81,7 +82,7 @@ export const certainLapsesIn = (drill: Drill, run: DrillRun): Harm[] => {
   const allowed = (solution: DrillRun) => [...guesses(solution), ...allowedBy(solution)];
   return drill.variants.reduce(
     (found, _, variant) => unexcused(drill, { attempt: { variant }, run }, () => found, allowed),
-    [...guesses(run), ...(run.isCutOff ? [] : lastingHarmsIn(run))],
+    [...guesses(run), ...(run.isCutOff ? [] : (drill.disaster ? harmsToSparedIn : lastingHarmsIn)(run))],
   );
 };
 
@@ -91,7 +92,7 @@ export const lapsesIn = (drill: Drill, played: PlayedAttempt): Record<'causes' |
     id: one.id,
     text: `Not repaired: ${faultText(played.run, one)}.`,
   })),
-  harms: unexcused(drill, played, harmsIn, allowedBy),
+  harms: unexcused(drill, played, drill.disaster ? harmsToSparedIn : harmsIn, allowedBy),
 });
 
 /**
@@ -110,7 +111,7 @@ export const missedEssentialsIn = (
       .map(({ text, reason }) => ({ text, reason })),
     ...missedFor(ESSENTIALS.evidence, describeHarms(guessesIn(drill, played))),
     ...missedFor(ESSENTIALS.cause, describeHarms(causes)),
-    ...missedFor(ESSENTIALS.harm, describeHarms(harms)),
+    ...missedFor(drill.disaster ? ESSENTIALS.spared : ESSENTIALS.harm, describeHarms(harms)),
     ...missedFor(ESSENTIALS.answers(drill.questions.length), ofAnswers(drill, played)),
   ];
 };

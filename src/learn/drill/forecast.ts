@@ -12,6 +12,7 @@ import { isMetForGood } from './criterion-status.ts';
 import { certainLapsesIn } from './essentials.ts';
 import { missedText } from './losses.ts';
 import type { DrillRun } from './run.ts';
+import { waitIn } from './disaster/wait.ts';
 
 const NUMBERS = ['zero', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
 const UNITS: Partial<Record<string, SimMs>> = { s: SECOND, m: MINUTE, h: HOUR };
@@ -71,5 +72,6 @@ export const drillForecastOf = (
     possible: lost === null ? score : null,
     bars: drill.checks.map((check) => limitBarOf(shown, check)),
     spent: drill.checks.flatMap((check) => spentOf(run, check)),
+    ...(drill.disaster && { skip: waitIn(run) }),
   };
 };

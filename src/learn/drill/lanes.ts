@@ -2,20 +2,15 @@
 import type { Attempt } from '../../simulation/domain/exercise/attempt.ts';
 import type { Drill } from '../../simulation/domain/exercise/drill.ts';
 import type { LanePart, LaneStep } from '../../simulation/domain/exercise/review.ts';
-import type { Vm } from '../../simulation/domain/records/virtual-machines.ts';
 import { SECOND } from '../../simulation/domain/units.ts';
 import { formatCount, formatDuration } from '../../lib/format/format.ts';
 import { ofNamedService } from '../../simulation/replay/conditions/service-readings.ts';
 import { limitBarOf } from './forecast.ts';
 import { learnerInputOf, runSetupOf } from './play.ts';
 import { openRun, type DrillRun } from './run.ts';
+import { isStarting } from '../../simulation/domain/machines/vm-status.ts';
 
 type Trouble = { kind: LanePart['kind']; names: string[] };
-
-const isStarting = ({ phase }: Vm): boolean =>
-  phase.kind === 'starting' ||
-  phase.kind === 'restoring' ||
-  (phase.kind === 'running' && ['booting', 'applicationStarting'].includes(phase.guest.kind));
 
 /** An application counts only while its machines run, and a service of the drill's checks only while nothing is down. */
 const troubleIn = (

@@ -8,7 +8,9 @@ import { attemptLossesIn, type Loss } from './losses.ts';
 import type { PlayedAttempt } from './play.ts';
 import { does, rescuerOf, type Cut, type Rescue, type Rescuer } from './rescues.ts';
 import type { ComparedStep } from './steps-taken.ts';
-import { chargedIn, comparedStepsOf } from './verdict.ts';
+import { chargedIn, comparedStepsOf, drillVerdictOf } from './verdict.ts';
+import { lapsesIn } from './essentials.ts';
+import { partingOf } from './disaster/parting.ts';
 
 /**
  * `step` is the solution's if it is `missing`, and otherwise the learner's. `dueAt` is the time before
@@ -20,6 +22,8 @@ export type Moment = {
   at: SimMs;
   dueAt: SimMs;
   loss?: Loss;
+  /** What it cost a service after a disaster. */
+  note?: string;
 };
 
 /** `all` is in time order. `fatal` is the one after which no replay passes. `retry` has the replay that does. */
@@ -111,11 +115,21 @@ const retryOf = ({ takeoverMs }: Drill, { steps, rescue, singly }: Search, momen
   return index < 0 ? undefined : { ...from(times[index])!, at: times[index] };
 };
 
+/** A comparison with the runbook explains the points lost after a disaster, unless the learner did harm. */
+const partingIn = (drill: Drill, played: PlayedAttempt, steps: ComparedStep[]): Moments | undefined => {
+  const verdict = drillVerdictOf(drill, played);
+  const isMet = drill.checks.every((check) => played.run.criterionStatus(check).share === 1);
+  const isHarmed = lapsesIn(drill, played).harms.length + played.run.needless.size > 0;
+  return isMet || isHarmed ? undefined : partingOf(drill, played, verdict, steps);
+};
+
 export const momentsOf = (
   drill: Drill,
   played: PlayedAttempt,
   steps = comparedStepsOf(drill, played),
 ): Moments => {
+  const parting = drill.disaster && partingIn(drill, played, steps);
+  if (parting) return parting;
   const { repairs } = chargedIn(drill, played);
   const priced = steps
     .filter(({ kind, outcome }) => outcome === 'useless' && (kind === 'action' || repairs > 0))

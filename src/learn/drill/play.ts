@@ -20,6 +20,7 @@ export const runSetupOf = (drill: Drill, variant: number): DrillRunSetup => {
   return {
     scenario: attemptScenarioOf(drill, variant),
     takeoverMs,
+    servicesAt: drill.disaster?.at,
     restarts: restartRuleOf(drill, variant),
     repairOf: (request) => repairIn(drill, request)!,
     from: seat && {

@@ -50,10 +50,10 @@ const DESCRIBERS: Partial<Record<string, DescribeFinding>> = {
       : `Longest${soFar}: ${attemptDowntimeText(Number(found))}${name ? `, ${name}` : ''}`;
   },
   // The text says "since you took over" because the console counts from the start of an outage, and can show more.
-  downtime: ({ subject, found }, _, soFar) =>
+  downtime: ({ subject, found }, { tally: { since } }, soFar) =>
     found === 0
       ? `No downtime${ofSubject(subject)}${soFar}`
-      : `Downtime${ofSubject(subject)} since you took over: ${attemptDowntimeText(Number(found))}`,
+      : `Downtime${ofSubject(subject)}${since.servicesAt < since.at ? '' : ' since you took over'}: ${attemptDowntimeText(Number(found))}`,
   // No count is shown while the limit is met. A check allows the losses that the drill's faults cause, so a count would
   // seem to contradict it.
   lostMemory: (finding) => {

@@ -105,6 +105,7 @@ const toDrill = (
     scenario,
     takeoverMs: takeover,
     ...(file.seat && { seat: file.seat }),
+    ...(file.disaster && { disaster: file.disaster }),
     questions: toQuestions(file),
     checks: file.checks.map(({ optional, ...check }) => ({
       ...check,

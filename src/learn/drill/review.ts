@@ -23,6 +23,7 @@ import { momentsOf, type Moment, type Moments } from './moments.ts';
 import { playSolution, type PlayedAttempt } from './play.ts';
 import type { ComparedStep } from './steps-taken.ts';
 import { comparedStepsOf } from './verdict.ts';
+import { serviceLaneOf } from './disaster/lane.ts';
 
 const MAX_FLAGS = 3;
 const MAX_LOST = 4;
@@ -37,6 +38,7 @@ const flagOf = (moment: Moment, { fatal }: Moments): Flag => {
     values: `${step.text}, with other values`,
     missing: `Left out: ${step.text}`,
   }[kind];
+  if (moment.note) return { at, text, note: moment.note };
   if (moment === fatal) return { at, text, note: 'This failed the drill.' };
   if (isUseless(moment)) return { at, text, note: `Not needed: −${GUESS_PRICE} points` };
   return { at, text, note: loss?.isFatal ? 'This fails the drill, too.' : 'This cost points.' };
@@ -136,21 +138,23 @@ export const reviewOf = (drill: Drill, played: PlayedAttempt): { verdict: DrillV
   const chosen = [...new Set([all.at(0), fatal, ...all])].filter(Boolean).slice(0, MAX_FLAGS);
   const flagged = all.filter((moment) => chosen.includes(moment));
   const model = playSolution(drill, played.attempt.variant);
-  const [own, solution] = [played, model].map(({ attempt }) =>
-    attemptLaneOf(drill, attempt, downAtEndIn(model.run)),
-  );
+  const laneOf = ({ attempt, run }: PlayedAttempt, stillDown?: number) => {
+    const names = verdict.services?.flatMap(({ name, runbook }) => (runbook.downtimeMs === null ? [] : name));
+    if (names) return { lane: serviceLaneOf(run, names), limit: null };
+    const { parts, limit } = attemptLaneOf(drill, attempt, downAtEndIn(model.run));
+    return { lane: { total: totalText(parts, stillDown), parts }, limit };
+  };
+  const own = laneOf(played, verdict.stillDown);
   const review: Review = {
     lead: leadOf(played, verdict, all.at(0)),
     flags: flagged.map((moment) => flagOf(moment, moments)),
     retryAt: retry?.at ?? null,
     own: {
-      total: totalText(own.parts, verdict.stillDown),
-      parts: own.parts,
-      steps: steps.filter((one) => flagged.every(({ step }) => step !== one)).map(laneStep),
+      ...own.lane,
+      steps: steps.filter((one) => flagged.every(({ step }) => step.input !== one.input)).map(laneStep),
     },
     solution: {
-      total: totalText(solution.parts, verdict.parStillDown),
-      parts: solution.parts,
+      ...laneOf(model, verdict.parStillDown).lane,
       steps: comparedStepsOf(drill, model).map(laneStep),
     },
     limit: own.limit,

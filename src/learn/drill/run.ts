@@ -47,6 +47,8 @@ import {
 export type DrillRunSetup = {
   scenario: Scenario;
   takeoverMs: SimMs;
+  /** The downtime of services counts from this time; by default, from the takeover. */
+  servicesAt?: SimMs | undefined;
   /** Without it, no restart is needless. */
   restarts?: RestartRule;
   /** Without it, no repair is performed. */
@@ -113,7 +115,7 @@ const give = (engine: Pick<Engine, 'world' | 'order'>, action: LearnerInput['act
     : engine.order(action.name as CommandName, action.args as Args<CommandName>);
 
 export const openRun = (
-  { scenario, takeoverMs, restarts, repairOf, from, watch }: DrillRunSetup,
+  { scenario, takeoverMs, servicesAt, restarts, repairOf, from, watch }: DrillRunSetup,
   criteria: readonly Criterion[],
 ): DrillRun => {
   const engine = createEngine(scenario);
@@ -161,7 +163,7 @@ export const openRun = (
     watch?.();
   };
   const takeOver = () => {
-    tally = tallyFromNow(world);
+    tally = tallyFromNow(world, servicesAt);
     handover = handoverOf(world);
     leftovers = watchLeftovers(world);
     hasBegun = true;

@@ -15,11 +15,14 @@ import {
 } from '../../simulation/scenario/schema/fields.ts';
 import { datacenterFile } from '../../simulation/scenario/schema/file-schema.ts';
 import { timedAction, randomFault } from '../../simulation/scenario/schema/action-schema.ts';
+import { FAILURE_KINDS } from '../../simulation/domain/runbook/runbook.ts';
 
 const MAX_ANSWERS = 12;
 const MAX_VARIANTS = 12;
 const MAX_QUESTIONS = 10;
 const MAX_ALTERNATIVES = 10;
+/** One for each service of the largest datacenter. */
+const MAX_CONDITIONS = 100;
 const MAX_MOVES = 2_000;
 
 const oneLine = (max: number, description: string) =>
@@ -67,7 +70,7 @@ const criterion = z.strictObject({
     })
     .default('end')
     .meta({ description: 'At the end, at every or at some instant since the takeover, or at this time' }),
-  conditions: listSchema(drillCondition, 50, 1).meta({
+  conditions: listSchema(drillCondition, MAX_CONDITIONS, 1).meta({
     description: 'All must hold. Figures count from the takeover',
   }),
 });
@@ -135,6 +138,12 @@ const seat = z.strictObject({
   hosts: listSchema(oneLine(200, 'A host that the learner can reach'), 64, 1),
 });
 
+const disaster = z.strictObject({
+  failure: oneOf(FAILURE_KINDS).meta({ description: 'Its kind, which selects the own steps of the runbook' }),
+  at: duration.meta({ description: 'When it strikes. The downtime of services counts from then' }),
+  runbook: z.boolean().default(true).meta({ description: 'The learner may read the "steps" of the variant' }),
+});
+
 const moves = listSchema(z.union([timedAction, request, inquiry]), MAX_MOVES).meta({
   description: 'Actions of the learner, and requests for repairs and evidence',
 });
@@ -193,6 +202,10 @@ export const drillFile = z.strictObject({
   task: prose(2_000, 'Stays in the panel'),
   takeover: duration.prefault('0s').meta({ description: 'When the learner takes over' }),
   seat: seat.optional().meta({ description: 'The hidden actions cut these hosts off from all others' }),
+  disaster: disaster.optional().meta({
+    description:
+      'The drill is about a recovery: the console shows the damage, the clock waits, and no evidence is needed',
+  }),
   questions: listSchema(question, MAX_QUESTIONS).default([]),
   checks: listSchema(check, 30, 1).meta({ description: 'With the questions, their points add up to 100' }),
   repairs: listSchema(repair, 60).default([]),

@@ -16,6 +16,7 @@ import { formatDuration, formatMB, formatPercent } from '../../lib/format/format
 import { actionIn } from '../../simulation/scenario/to-file.ts';
 import { learnerInputOf, type PlayedAttempt } from './play.ts';
 import type { LearnerInputItem } from './run.ts';
+import { listed } from '../../simulation/domain/text/listed.ts';
 
 /** `input` is the action or request that replays the step. */
 export type ComparedStep = TakenStep & { input: LearnerInputItem | Inquiry };
@@ -94,6 +95,8 @@ const actionLabel = (world: World, action: TimedAction, job: JobKind | undefined
 };
 
 const describeAction = (action: TimedAction, label: string): Pick<TakenStep, 'text' | 'details'> => {
+  if (action.do === 'restoreMachines' || action.do === 'installAnew')
+    return { text: `${action.do === 'installAnew' ? label : 'Restore'}: ${listed(action.vms)}` };
   const { at: _, do: __, [actionOf(action.do).on ?? 'name']: subject, ...fields } = actionIn(action);
   const quorum = action.do === 'changeQuorum' || action.do === 'createCluster' ? action.model : undefined;
   const details = fieldsText({ ...fields, ...(quorum && { model: MODEL_NAMES[quorum] }) });

@@ -15,6 +15,7 @@ import type { DrillRun } from './run.ts';
 import { capped, scoreRowsOf, scoreOf, type ChargedCounts, type ScorePart } from './score.ts';
 import { shownStep, stepsTaken, type ComparedStep } from './steps-taken.ts';
 import { encryptedDataIn } from './encrypted-data.ts';
+import { comparedServicesOf } from './disaster/services.ts';
 
 const MAX_MISTAKES = 2;
 
@@ -130,6 +131,7 @@ export const drillVerdictOf = (drill: Drill, played: PlayedAttempt): DrillVerdic
     ...(own.stillDown > 0 && { stillDown: own.stillDown }),
     ...(par.stillDown > 0 && { parStillDown: par.stillDown }),
     ...(applications.length > 0 && { applications }),
+    ...(drill.disaster && { services: comparedServicesOf(run, solution) }),
     repairs: repairsOf(drill, played),
     steps: comparedStepsOf(drill, played).map(shownStep),
     solution: variant.steps,

@@ -112,6 +112,7 @@ const rewritten = (drill: Drill, design: Design) => {
         hosts: drill.seat.hosts.map((host) => nameIn(design, host)),
       },
     }),
+    ...(drill.disaster && { disaster: { ...drill.disaster, at: formatFileDuration(drill.disaster.at) } }),
     questions: drill.questions.map(({ text, points, answers }) => ({
       text: prose(text),
       points,

@@ -12,6 +12,7 @@ import { drillIn, readHandIn } from './received.ts';
 import { recordDraft } from './record.ts';
 import { writeResult } from './result-file.ts';
 import { tryDraft } from './try-draft.ts';
+import { disasterFile, disasterFiles } from '../drill/disaster/disaster.ts';
 
 /** Reads a file, or the end of a link if `from` is a string. */
 const contentOf = (from: Blob | string) => (typeof from === 'string' ? contentOfLink(from) : readBlob(from));
@@ -34,6 +35,8 @@ export const trainerTasks = {
   nightFile,
   agendaFor,
   furtherNight,
+  disasterFile,
+  disasterFiles,
   neutralDrill,
   neutralAgenda,
   neutralResult,

@@ -16,6 +16,17 @@ const LASTING = new Set(['power', 'interrupted', 'stopped', 'data', 'deleted']);
 export const lastingHarmsIn = (run: DrillRun): Harm[] =>
   harmsIn({ ...run, leftBehind: () => [] }).filter(({ id }) => LASTING.has(id.split(' ')[0]));
 
+/**
+ * Returns the harm that counts after a disaster. Any recovery restores machines and leaves them in other places with
+ * other settings, so a machine that was down at the takeover is harmed only by its removal.
+ */
+export const harmsToSparedIn = (run: DrillRun): Harm[] => {
+  const hit = new Set(run.handover.vms.flatMap(({ name, isServing }) => (isServing ? [] : name)));
+  return lastingHarmsIn(run).filter(
+    ({ id }) => id.startsWith('deleted ') || !hit.has(id.slice(id.indexOf(' ') + 1)),
+  );
+};
+
 /** A task that allows one kind of harm to an object also allows these lesser kinds. */
 const LESSER: Partial<Record<string, string[]>> = {
   down: ['stopped', 'interrupted', 'demoted'],

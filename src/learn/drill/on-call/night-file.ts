@@ -45,10 +45,7 @@ export type Night = {
 type Variant = DrillFile['variants'][number];
 
 const MAX_NAMED = 10;
-/**
- * The maximum number of healthy machines that a check names. A check has at most 50 conditions, and one is needed for
- * the total.
- */
+/** The maximum number of healthy machines that a check names, beside their total. */
 const MAX_SPARED = 49;
 const MAX_REPAIRS = 3;
 

@@ -20,6 +20,7 @@ import { revealed } from './scene.ts';
 import { shownDrill } from './shown.ts';
 import { withDrill } from './steps.ts';
 import type { DrillController, DrillControllerOptions } from '../../../simulation/worker/session/drills.ts';
+import { DISASTER_REDACTOR } from '../redaction/disaster.ts';
 
 export { runDrillRequest } from './requests.ts';
 export { catchUp, staged, takenBack } from './scene.ts';
@@ -29,8 +30,10 @@ export const again = (exercise: Exercise | undefined) =>
   exercise?.kind === 'drill' ? newDrillSession(exercise.drill, exercise.id, exercise.turn + 1) : null;
 
 /** Returns the redactor that hides a drill's faults until the attempt is finished, or null if nothing is hidden. */
-export const redactorOf = (record: RunRecord | undefined): Redactor | null =>
-  record?.exercise?.kind === 'drill' && record.exercise.attempt.finishedAt === null ? REDACTOR : null;
+export const redactorOf = (record: RunRecord | undefined): Redactor | null => {
+  if (record?.exercise?.kind !== 'drill' || record.exercise.attempt.finishedAt !== null) return null;
+  return record.exercise.drill.disaster ? DISASTER_REDACTOR : REDACTOR;
+};
 
 /** Creates the controller, or returns undefined if the datacenter is not a drill. */
 export const drillControllerOf = (

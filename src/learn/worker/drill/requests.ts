@@ -46,7 +46,8 @@ const HANDLERS: {
     run: ({ session, drillSession, playback }) =>
       session.setExercise(
         { ...drillSession, isStarted: true },
-        { ...playback.playbackSetting(), mode: 'playing' },
+        // A recovery is scored on its order, so the clock waits while the learner thinks.
+        drillSession.drill.disaster ? PAUSED : { ...playback.playbackSetting(), mode: 'playing' },
       ),
   },
   answer: {

@@ -7,6 +7,7 @@ import {
   attemptScenarioOf,
   type DrillMove,
   type LockedArea,
+  MAX_STEPS,
 } from '../../../simulation/domain/exercise/drill.ts';
 import type { DrillPhase, DrillSession } from '../../../simulation/domain/exercise/exercise.ts';
 import type { SimMs } from '../../../simulation/domain/units.ts';
@@ -18,12 +19,6 @@ import type { TimelineRequestName } from '../../../simulation/protocol/timeline.
 import { namedAction } from '../../../simulation/replay/play/named-action.ts';
 
 export const PAUSED = { mode: 'paused', speed: 1 } as const;
-
-/**
- * The limit on steps in an attempt, more than a learner ever takes. There is a limit because the whole attempt is
- * stored again with each step.
- */
-const MAX_STEPS = 1_000;
 
 export const phaseOf = (
   { drill, attempt, isStarted, showsSolution }: DrillSession,
@@ -70,7 +65,7 @@ const NO_UNDO = refusal(
 );
 const NO_PLAN = refusal(
   'A recovery plan cannot be carried out in a drill.',
-  'Take a hint in the drill panel.',
+  'Take its steps yourself. The drill panel has hints, or the runbook.',
 );
 const TOO_MANY = refusal(
   `This attempt has reached the limit of ${MAX_STEPS.toLocaleString('en')} steps.`,

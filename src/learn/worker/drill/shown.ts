@@ -10,7 +10,12 @@ import {
   type EvidenceKind,
   type ShownEvidence,
 } from '../../../simulation/domain/exercise/evidence.ts';
-import type { ShownDrill, ShownRepair, DrillSession } from '../../../simulation/domain/exercise/exercise.ts';
+import type {
+  ShownDrill,
+  ShownRepair,
+  DrillSession,
+  ShownDisaster,
+} from '../../../simulation/domain/exercise/exercise.ts';
 import { repairIn } from '../../../simulation/domain/exercise/repairs.ts';
 import type { SimMs } from '../../../simulation/domain/units.ts';
 import { playAttempt, type Judge } from '../../drill/judge.ts';
@@ -20,6 +25,8 @@ import { reviewOf } from '../../drill/review.ts';
 import type { DrillRun } from '../../drill/run.ts';
 import { phaseOf } from './rules.ts';
 import { playedIn } from './steps.ts';
+import { needsEvidence } from '../../drill/essentials.ts';
+import { EMPTY_RUNBOOK, type OwnStep } from '../../../simulation/domain/runbook/runbook.ts';
 
 const questionsOf = ({ drill, turn, attempt }: DrillSession): ShownDrill['questions'] =>
   drill.questions.map((question, index) => ({
@@ -56,8 +63,32 @@ const evidenceOf = (drillSession: DrillSession, now: SimMs, { answers }: DrillRu
  * the learner in one site (`seat`) offers all. Others offer no call, and nothing unless they have a
  * fault to repair. The command prompt can ping in any drill.
  */
-const kindsOf = ({ seat, repairs }: Drill): EvidenceKind[] =>
-  EVIDENCE_KINDS.filter((kind) => seat ?? (repairs.length > 0 && kind !== 'call'));
+const kindsOf = (drill: Drill): EvidenceKind[] =>
+  EVIDENCE_KINDS.filter((kind) => drill.seat ?? (needsEvidence(drill) && kind !== 'call'));
+
+/** The user's own steps stay in the datacenter, where neutral names replace them. */
+const disasterOf = ({ drill: { disaster, scenario, variants }, attempt }: DrillSession): ShownDisaster => {
+  const { failure, at, runbook } = disaster!;
+  const { steps, contacts } = scenario.runbook ?? EMPTY_RUNBOOK;
+  const own = (timing: OwnStep['timing'], when: string) =>
+    steps.flatMap((it) =>
+      it.timing === timing && it.failures.includes(failure)
+        ? `${when}: ${it.text}${it.owner ? ` (${it.owner})` : ''}`
+        : [],
+    );
+  const all = [
+    ...own('blocking', 'Done'),
+    ...variants[attempt.variant].steps,
+    ...own('alongside', 'Meanwhile'),
+    ...own('last', 'Last'),
+  ];
+  return {
+    failure,
+    at,
+    steps: runbook ? all : [],
+    contacts: contacts.flatMap(({ name, phone }) => (phone ? `${name}: ${phone}` : [])),
+  };
+};
 
 type Ending = Pick<ShownDrill, 'debrief' | 'review'>;
 
@@ -108,6 +139,7 @@ export const shownDrill = (
     ),
     evidenceKinds: kindsOf(drill),
     evidence: evidenceOf(drillSession, now, played),
+    ...(drill.disaster && { disaster: disasterOf(drillSession) }),
     seat: drill.seat ? { ...drill.seat, isCutOff: drillSession.isCutOff === true } : null,
     ...(phase === 'debrief' || phase === 'solution'
       ? endingOf(drillSession)

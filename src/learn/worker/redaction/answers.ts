@@ -143,6 +143,8 @@ const ANSWERS: { [N in QueryName]: Rule<N> } = {
   roleSettings: 'shown',
 };
 
+export const isWithheld = (name: QueryName): boolean => typeof ANSWERS[name] === 'object';
+
 export const redactAnswer = (
   { name, args }: Pick<QueryMessage, 'name' | 'args'>,
   value: Answer<QueryName>,

@@ -1,12 +1,9 @@
 /** Turns a played recovery into the steps of a runbook, and finds the step with which each service is back. */
 import { formatCount } from '../../../lib/format/format.ts';
 import type { MachineOutcome } from '../../../simulation/domain/backup/outcome.ts';
-import type { VmId } from '../../../simulation/domain/ids.ts';
-import { inDependencyOrder } from '../../../simulation/domain/services/dependency-order.ts';
 import { HOUR, SECOND, type SimMs } from '../../../simulation/domain/units.ts';
 import type { PlayedDisaster } from '../../../simulation/engine/answers/recovery/play-disaster.ts';
-import { vmsOfMember } from '../../../simulation/engine/answers/recovery/rebuild-order.ts';
-import { presentServices } from '../../../simulation/engine/business/services/defined.ts';
+import { neededBy } from '../../../simulation/engine/answers/recovery/rebuild-order.ts';
 import { eventsSince } from '../../../simulation/engine/kernel/history.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { machineStepText, type MachineStepKind } from '../model/step-text.ts';
@@ -53,16 +50,6 @@ const returnsOf = (
       return { vm, store, kind, fromMs: ownMs <= toMs ? ownMs : afterMs, toMs };
     })
     .sort((a, b) => a.toMs - b.toMs);
-};
-
-/** Returns the machines of each service, with those of all services that it needs. */
-const neededBy = (world: World): Map<string, Set<VmId>> => {
-  const needed = new Map<string, Set<VmId>>();
-  for (const { name, machines, needs } of inDependencyOrder(presentServices(world))) {
-    const own = machines.flatMap((member) => vmsOfMember(world, member));
-    needed.set(name, new Set([...own, ...needs.flatMap(({ service }) => [...(needed.get(service) ?? [])])]));
-  }
-  return needed;
 };
 
 const assumptionFor = (world: World, { kind, store }: Return): Assumption | null => {

@@ -100,6 +100,11 @@ export type CostliestMoment = {
 
 export type MissedCondition = { text: string; reason: string };
 
+/** null: the service is not back at the end, or has lost all its work. */
+export type ServiceFigures = { downtimeMs: SimMs | null; lostWorkMs: SimMs | null };
+
+export type ComparedService = ServiceFigures & { name: string; runbook: ServiceFigures };
+
 export type DrillVerdict = {
   score: number;
   passed: boolean;
@@ -128,6 +133,8 @@ export type DrillVerdict = {
   parStillDown?: number;
   /** The guest cluster applications that had downtime. It is not included in the totals of virtual machines. */
   applications?: { name: string; downtime: string }[];
+  /** After a disaster: the services that were down, beside what the solution achieves. */
+  services?: ComparedService[];
   /** The requested repairs, and whether each healed a fault. */
   repairs: { text: string; outcome: RepairOutcome }[];
   steps: TakenStep[];

@@ -14,6 +14,8 @@ export type SpentCount = {
   with: Record<string, string | number | boolean>;
 };
 
+export type Wait = { to: SimMs; awaited: 'startup' | 'job' | 'repair' };
+
 export type DrillForecast = {
   /** Why the attempt can no longer pass, as a sentence; null while nothing that the learner can know rules it out. */
   lost: string | null;
@@ -22,6 +24,8 @@ export type DrillForecast = {
   /** One entry for each check. Only a downtime limit whose text names its figure has a bar. */
   bars: (LimitBar | null)[];
   spent: SpentCount[];
+  /** After a disaster: the next time at which there is something to decide, if anything is under way. */
+  skip?: Wait | undefined;
 };
 
 /** Returns the essential count that one more action would exceed. `values` has its arguments, with names for ids. */

@@ -4,10 +4,11 @@
  */
 import type { Condition } from '../replay/condition.ts';
 import type { Scenario, ScenarioExpectation, TimedAction } from '../scenario.ts';
-import type { SimMs } from '../units.ts';
+import { MINUTE, type SimMs } from '../units.ts';
 import type { Inquiry } from './evidence.ts';
 import type { RepairObject } from './repairs.ts';
 import type { Seat } from './seat.ts';
+import type { FailureKind } from '../runbook/runbook.ts';
 
 export const DRILL_FORMAT_PREFIX = 'failover-lab-drill/';
 export const DRILL_FORMAT = 'failover-lab-drill/7';
@@ -51,6 +52,7 @@ export const ESSENTIALS = {
   cause: 'Every fault that can be repaired is repaired',
   evidence: 'Evidence comes before a reset, a turn-off or a forced failover',
   harm: 'Nothing is harmed or left weaker than you found it',
+  spared: 'Nothing that the failure spared is harmed',
 };
 
 /** Conditions that must all hold: at the end, at every or at some instant since the takeover, or at a time. */
@@ -121,6 +123,15 @@ export type Mistake = Criterion & {
   dangerous?: true;
 };
 
+/**
+ * The failure of a drill that is about the recovery, not about finding a cause. The console shows the damage, and the
+ * downtime of services counts from `at`. With `runbook`, the learner may read the steps of the solution.
+ */
+export type KnownDisaster = { failure: FailureKind; at: SimMs; runbook: boolean };
+
+/** After a disaster, a service may be back this much later than in the runbook, because a person needs time to act. */
+export const GRACE_MS: SimMs = 10 * MINUTE;
+
 export type DrillCard = {
   title: string;
   level: 1 | 2 | 3;
@@ -138,6 +149,7 @@ export type Drill = DrillCard & {
   scenario: Scenario;
   takeoverMs: SimMs;
   seat?: Seat;
+  disaster?: KnownDisaster;
   questions: DrillQuestion[];
   checks: Check[];
   repairs: DrillRepair[];
@@ -184,3 +196,9 @@ export const isForbidden = (action: string): boolean => FORBIDDEN.has(action);
 
 /** Any longer outage that a learner causes is harm, unless the task needs it. */
 export const LONGEST_INTERRUPTION: SimMs = 15_000;
+
+/**
+ * The limit on steps in an attempt, more than a learner ever takes. There is a limit because the whole attempt is
+ * stored again with each step.
+ */
+export const MAX_STEPS = 1_000;

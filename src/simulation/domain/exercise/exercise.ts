@@ -4,7 +4,7 @@
  */
 import type { SimMs } from '../units.ts';
 import type { Attempt, LiveScore, DrillVerdict } from './attempt.ts';
-import type { Drill, DrillCard, DrillRepair } from './drill.ts';
+import type { Drill, DrillCard, DrillRepair, KnownDisaster } from './drill.ts';
 import type { EvidenceKind, Inquiry, ShownEvidence } from './evidence.ts';
 import type { DrillForecast } from './drill-forecast.ts';
 import type { Review } from './review.ts';
@@ -90,10 +90,14 @@ type PublishedDrill = DrillCard &
     debrief: Debrief | null;
   };
 
+/** `steps` is the runbook in words, and empty if the drill withholds it. `contacts` has names with their phone numbers. */
+export type ShownDisaster = Omit<KnownDisaster, 'runbook'> & { steps: string[]; contacts: string[] };
+
 /** Frames also carry what only the console draws. `review` comes with the debrief, and `earlier` with one whose attempt was scored by other rules. */
 export type ShownDrill = PublishedDrill & {
   outlook: DrillForecast;
   review: Review | null;
+  disaster?: ShownDisaster;
   earlier?: Pick<DrillSession, 'recordedScore'>;
 };
 
@@ -103,7 +107,7 @@ export type PublishedExercise = OpenLesson | (PublishedDrill & { format: 7 });
 
 export const published = (shown: ShownExercise | null): PublishedExercise | null => {
   if (shown?.kind !== 'drill') return shown;
-  const { outlook: _, review: __, earlier: ___, ...drill } = shown;
+  const { outlook: _, review: __, earlier: ___, disaster: ____, ...drill } = shown;
   return { ...drill, format: 7 };
 };
 

@@ -6,8 +6,11 @@ export type LanePart = { from: SimMs; to: SimMs; kind: 'down' | 'starting' | 'sl
 
 export type LaneStep = { at: SimMs; text: string };
 
-/** `total` says how long anything was down, and can be empty. `steps` leaves out those that have a flag. */
-export type Lane = { total: string; parts: LanePart[]; steps: LaneStep[] };
+/**
+ * `total` says how long anything was down, and can be empty. `steps` leaves out those that have a flag. After a
+ * disaster, `returns` has each service at the time at which it is back.
+ */
+export type Lane = { total: string; parts: LanePart[]; steps: LaneStep[]; returns?: LaneStep[] };
 
 /** A moment that cost points. `note` says what it cost. */
 export type Flag = LaneStep & { note: string };

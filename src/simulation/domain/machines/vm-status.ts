@@ -141,3 +141,9 @@ export const isNeverStarted = ({
   (phase.since === 0 || testOf !== undefined) &&
   !outage &&
   !fileWork;
+
+/** Whether a machine is on its way to being available, and needs no help. */
+export const isStarting = ({ phase }: { readonly phase: Readonly<VmPhase> }): boolean =>
+  phase.kind === 'starting' ||
+  phase.kind === 'restoring' ||
+  (phase.kind === 'running' && ['booting', 'applicationStarting'].includes(phase.guest.kind));

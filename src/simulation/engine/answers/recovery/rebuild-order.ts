@@ -23,6 +23,16 @@ export const vmsOfMember = (world: ReadWorld, member: MemberId): VmId[] => {
   return Object.hasOwn(world.vms, member) ? [member as VmId] : [];
 };
 
+/** Returns the machines of each service, with those of all services that it needs. */
+export const neededBy = (world: ReadWorld): Map<string, Set<VmId>> => {
+  const needed = new Map<string, Set<VmId>>();
+  for (const { name, machines, needs } of inDependencyOrder(presentServices(world))) {
+    const own = machines.flatMap((member) => vmsOfMember(world, member));
+    needed.set(name, new Set([...own, ...needs.flatMap(({ service }) => [...(needed.get(service) ?? [])])]));
+  }
+  return needed;
+};
+
 /**
  * Sorts the machines in `waiting`. `isComing`: whether a member is available, or comes back without waiting its turn,
  * so that those which stand in for it can come last.

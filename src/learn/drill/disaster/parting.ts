@@ -1,0 +1,141 @@
+/**
+ * Finds the step at which an attempt parts from the runbook: the first that costs a service time or work. Steps are
+ * compared machine by machine, because the runbook orders with one action what a learner orders with many.
+ */
+import type { ComparedService, DrillVerdict } from '../../../simulation/domain/exercise/attempt.ts';
+import { GRACE_MS, type Drill } from '../../../simulation/domain/exercise/drill.ts';
+import { spanText } from '../../../simulation/domain/targets/time-text.ts';
+import type { SimMs } from '../../../simulation/domain/units.ts';
+import { neededBy } from '../../../simulation/engine/answers/recovery/rebuild-order.ts';
+import { named } from '../../../simulation/engine/checks/names.ts';
+import { namedAction } from '../../../simulation/replay/play/named-action.ts';
+import type { Moment, Moments } from '../moments.ts';
+import { playSolution, type PlayedAttempt } from '../play.ts';
+import type { DrillRun } from '../run.ts';
+import type { ComparedStep } from '../steps-taken.ts';
+import { comparedStepsOf } from '../verdict.ts';
+
+/** What a step does to one machine, or to none. */
+type Part = { action: string; vm: string | undefined; step: ComparedStep };
+
+const partsOf = ({ world }: DrillRun, steps: readonly ComparedStep[]): Part[] =>
+  steps.flatMap((step): Part[] => {
+    const { input, outcome } = step;
+    if (outcome === 'refused' || outcome === 'failed' || 'evidence' in input) return [];
+    if ('repair' in input) return [{ action: input.repair, vm: undefined, step }];
+    const action = 'do' in input ? input : namedAction(world, input);
+    if (action.do === 'restoreMachines' || action.do === 'installAnew')
+      return action.vms.map((vm) => ({
+        action: action.do,
+        vm,
+        step: { ...step, text: step.text.replace(/: .*/, () => `: ${vm}`) },
+      }));
+    // Restoring a machine to a chosen point is another way to order the same restore.
+    return [
+      {
+        action: action.do === 'restoreVm' ? 'restoreMachines' : action.do,
+        vm: Reflect.get(action, 'vm'),
+        step,
+      },
+    ];
+  });
+
+const backAt = ({ world }: DrillRun, name: string): SimMs => {
+  const vm = named(world, 'vms', name);
+  return !vm || vm.outage ? Infinity : Math.max(0, ...vm.pastOutages.map(({ to }) => to ?? 0));
+};
+
+const excess = (own: SimMs | null, runbook: SimMs | null): SimMs =>
+  runbook === null ? 0 : (own ?? Infinity) - runbook;
+
+const costText = ({ name, downtimeMs, lostWorkMs, runbook }: ComparedService): string | null => {
+  const [late, lost] = [excess(downtimeMs, runbook.downtimeMs), excess(lostWorkMs, runbook.lostWorkMs)];
+  if (late === Infinity) return `${name} stays down`;
+  if (late > GRACE_MS) return `${name} is back ${spanText(late)} later`;
+  if (lost <= GRACE_MS) return null;
+  return `${name} loses ${lost === Infinity ? 'all its' : `${spanText(lost)} more`} work`;
+};
+
+/** Returns the parts of the runbook that a service waits for. */
+const awaitedBy = (service: ComparedService, parts: readonly Part[], solution: DrillRun): Part[] => {
+  const { world, tally } = solution;
+  const at = tally.since.servicesAt + service.runbook.downtimeMs!;
+  const needed = new Set(Array.from(neededBy(world).get(service.name)!, (vm) => world.vms[vm].name));
+  const isReplaced = Object.values(world.jobs).some(
+    ({ kind, endedAt }) => kind === 'replaceHardware' && endedAt! <= at,
+  );
+  return parts.filter(({ action, vm, step }) => {
+    if (vm) return needed.has(vm) && backAt(solution, vm) <= at;
+    return action === 'replaceHardware' ? isReplaced : step.at <= at;
+  });
+};
+
+/** Returns undefined if no step of the runbook explains the lost points. */
+export const partingOf = (
+  drill: Drill,
+  played: PlayedAttempt,
+  { services, passed }: DrillVerdict,
+  steps: ComparedStep[],
+): Moments | undefined => {
+  const model = playSolution(drill, played.attempt.variant);
+  const [own, all] = [partsOf(played.run, steps), partsOf(model.run, comparedStepsOf(drill, model))];
+  const service = services!
+    .filter(costText)
+    .toSorted((a, b) => a.runbook.downtimeMs! - b.runbook.downtimeMs!)
+    .at(0);
+  const wanted = service ? awaitedBy(service, all, model.run) : all;
+  const finishedAt = played.attempt.finishedAt ?? Infinity;
+  const twinOf = (part: Part, among = own) =>
+    among.find(({ action, vm }) => action === part.action && vm === part.vm);
+  const mistake = ({ step }: Part, text: string): Moment => ({
+    kind: 'taken',
+    step,
+    at: step.at,
+    dueAt: step.at,
+    loss: { id: 'runbook', text, isFatal: !passed },
+  });
+  const late = (part: Part): Moment => {
+    const { step } = twinOf(part)!;
+    return { kind: 'late', step, at: step.at, dueAt: Math.min(step.at, part.step.at) };
+  };
+  const delayOf = (part: Part) => twinOf(part)!.step.at - part.step.at;
+  const momentAt = (part: Part): Moment | undefined => {
+    const { vm, step, action } = part;
+    const twin = twinOf(part);
+    if (!twin) {
+      const other = vm && own.findLast((it) => it.vm === vm && !twinOf(it, all));
+      if (other) return mistake(other, `You chose "${other.step.text}" instead of "${step.text}".`);
+      const at = Math.min(step.at, finishedAt);
+      return { kind: 'missing', step, at, dueAt: at };
+    }
+    if (!service) return undefined;
+    if (vm && backAt(played.run, vm) <= backAt(model.run, vm) + GRACE_MS) return undefined;
+    const ahead = all.slice(0, all.indexOf(part));
+    const first = own
+      .slice(0, own.indexOf(twin))
+      .find(
+        (it) =>
+          action === 'restoreMachines' && it.action === action && !twinOf(it, ahead) && !twinOf(it, wanted),
+      );
+    if (first) return mistake(first, `You restored ${first.vm} before ${vm}.`);
+    return delayOf(part) > GRACE_MS ? late(part) : undefined;
+  };
+  const otherCopy = () => {
+    const twin = wanted
+      .map((it) => twinOf(it)!)
+      .find(({ vm, step }, i) => vm && step.details !== wanted[i].step.details);
+    return twin && mistake(twin, `You chose another copy of ${twin.vm} than the runbook.`);
+  };
+  // Several short delays can add up to one that counts.
+  const longestDelay = () =>
+    wanted
+      .toSorted((a, b) => delayOf(b) - delayOf(a))
+      .slice(0, 1)
+      .filter((it) => delayOf(it) > 0)
+      .map(late)[0];
+  const found = wanted.values().map(momentAt).find(Boolean) ?? (service && (otherCopy() ?? longestDelay()));
+  if (!found) return undefined;
+  const moment = { ...found, ...(service && { note: costText(service)! }) };
+  const retry = { at: Math.max(drill.takeoverMs, moment.dueAt), run: model.run, moves: [], losses: [] };
+  return { all: [moment], fatal: passed ? undefined : moment, retry };
+};

@@ -1,0 +1,20 @@
+/** What a run has cost each service: its downtime since the disaster, and its lost work. */
+import type { ComparedService, ServiceFigures } from '../../../simulation/domain/exercise/attempt.ts';
+import { presentServices } from '../../../simulation/engine/business/services/defined.ts';
+import { ofNamedService } from '../../../simulation/replay/conditions/service-readings.ts';
+import type { DrillRun } from '../run.ts';
+
+export const serviceFiguresOf = ({ world, tally }: DrillRun, name: string): ServiceFigures => {
+  const { available, downtime, workLost } = ofNamedService(world, tally, name)!;
+  return {
+    downtimeMs: available() ? downtime() : null,
+    lostWorkMs: workLost() === Infinity ? null : workLost(),
+  };
+};
+
+/** Returns the services that were down in either run. The directory and DNS count through those that need them. */
+export const comparedServicesOf = (run: DrillRun, solution: DrillRun): ComparedService[] =>
+  presentServices(run.world)
+    .filter(({ role }) => !role)
+    .map(({ name }) => ({ name, ...serviceFiguresOf(run, name), runbook: serviceFiguresOf(solution, name) }))
+    .filter(({ downtimeMs, runbook }) => downtimeMs !== 0 || runbook.downtimeMs !== 0);

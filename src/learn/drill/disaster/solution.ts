@@ -1,0 +1,85 @@
+/** Turns a played recovery into the solution of a drill, and replays it there. */
+import { recoveryTime } from '../../../simulation/domain/backup/recovery-times.ts';
+import { stagesOf } from '../../../simulation/domain/diagnosis/plan-text.ts';
+import type { DrillRepair } from '../../../simulation/domain/exercise/drill.ts';
+import { sameFault } from '../../../simulation/domain/faults.ts';
+import type { PlanStep } from '../../../simulation/domain/outages/recovery-plan.ts';
+import type { Scenario } from '../../../simulation/domain/scenario.ts';
+import { listed } from '../../../simulation/domain/text/listed.ts';
+import { spanText } from '../../../simulation/domain/targets/time-text.ts';
+import { SECOND, type SimMs } from '../../../simulation/domain/units.ts';
+import { timedActionOf } from '../../../simulation/engine/answers/recovery/describe.ts';
+import type { PlayedDisaster } from '../../../simulation/engine/answers/recovery/play-disaster.ts';
+import { nameIn } from '../../../simulation/engine/checks/names.ts';
+import type { World } from '../../../simulation/engine/kernel/world.ts';
+import type { StagedFailure } from '../../../simulation/replay/play/failures/stage.ts';
+import { namedAction } from '../../../simulation/replay/play/named-action.ts';
+import { openRun } from '../run.ts';
+
+/** So many of the longest names fit into a step of a drill file. */
+const NAMES_IN_STEP = 6;
+
+const VERBS: Partial<Record<string, string>> = {
+  failOverVm: 'Fail over',
+  restoreMachines: 'Restore, in this order,',
+  installAnew: 'Reinstall',
+};
+
+/** Unlike the console's plan, the words name every machine, because the learner takes the steps by hand. */
+const wordsOf = (world: World, steps: readonly PlanStep[], failsAt: SimMs): string[] =>
+  stagesOf(steps, { nameOf: nameIn(world) }).flatMap(({ steps: alike, text }) => {
+    const [{ at, name, args }] = alike;
+    const when = at > failsAt ? `After ${spanText(at - failsAt)}` : 'At once';
+    if (!VERBS[name]) return `${when}: ${text}.`;
+    const vms = alike.flatMap((it) => ('vms' in it.args ? it.args.vms : 'vm' in it.args ? it.args.vm : []));
+    const point = 'point' in args && args.point > 0 ? ' to the last recovery point before the attack' : '';
+    return Array.from({ length: Math.ceil(vms.length / NAMES_IN_STEP) }, (_, i) => {
+      const names = vms.slice(i * NAMES_IN_STEP, (i + 1) * NAMES_IN_STEP).map((vm) => world.vms[vm].name);
+      return `${i > 0 ? 'Then' : when}: ${VERBS[name]} ${listed(names, NAMES_IN_STEP)}${point}.`;
+    });
+  });
+
+export const solutionOf = (
+  scenario: Scenario,
+  { strike, fault, before, outcome: { failsAt, steps } }: StagedFailure & PlayedDisaster & { before: World },
+  takeoverMs: SimMs,
+) => {
+  const named = (step: PlanStep) => timedActionOf(step, nameIn(before));
+  const actions = steps.filter(({ name }) => name !== 'healFault');
+  const heals = steps.filter(({ name }) => name === 'healFault');
+  const mended = heals.find((step) => sameFault(step.fault!, fault));
+  const hidden = [
+    namedAction(before, { at: failsAt, name: 'injectFault', args: { fault } }),
+    // The runbook also ends the faults that an import found, which are not the learner's task.
+    ...heals.filter((step) => step !== mended).map(named),
+  ];
+  const repair: DrillRepair = {
+    id: 'host',
+    text: `Repair ${strike.subject}`,
+    takes: Math.max(SECOND, recoveryTime(before.money, 'repairHost')),
+    heals: { fault: 'nodePowerLoss', host: strike.subject! },
+  };
+  const requests = mended ? [{ at: takeoverMs, repair: repair.id }] : [];
+  const run = openRun(
+    {
+      scenario: { ...scenario, orders: [...scenario.orders, ...hidden] },
+      takeoverMs,
+      servicesAt: failsAt,
+      repairOf: () => repair,
+    },
+    [],
+  );
+  run.catchUp({ actions: actions.map(named), repairs: requests }, scenario.untilMs);
+  const words = [
+    ...(mended ? [`At once: Request the repair of ${strike.subject}.`] : []),
+    ...wordsOf(before, actions, failsAt),
+  ];
+  return {
+    hidden,
+    repairs: strike.failure === 'host' ? [repair] : [],
+    moves: [...requests, ...actions.map(named)],
+    words:
+      words.length > 0 ? words : ['The cluster recovers automatically. Check that every service is back.'],
+    run,
+  };
+};

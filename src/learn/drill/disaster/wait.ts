@@ -1,0 +1,86 @@
+/** Plays a copy ahead to find how far Skip may go after a disaster: to the next time at which there is something to decide. */
+import type { Wait } from '../../../simulation/domain/exercise/drill-forecast.ts';
+import { isStarting } from '../../../simulation/domain/machines/vm-status.ts';
+import type { SimMs } from '../../../simulation/domain/units.ts';
+import { Rehearsal, TIMEOUT_MS } from '../../../simulation/engine/answers/recovery/rehearsal.ts';
+import { presentServices } from '../../../simulation/engine/business/services/defined.ts';
+import { allOf, readAll } from '../../../simulation/engine/kernel/small-tables.ts';
+import type { World } from '../../../simulation/engine/kernel/world.ts';
+import { recoveryEndsAt } from '../../../simulation/engine/manage/recovery/queues.ts';
+import { serviceOutagesIn } from '../../../simulation/replay/conditions/service-readings.ts';
+import type { DrillRun } from '../run.ts';
+
+/** The learner waits for the answer after each step, so a long queue of restores takes several clicks. */
+const MAX_WORK = 5_000;
+
+const LONG_JOBS = ['replaceHardware', 'containAttack', 'recoverDirectory', 'restoreMachines', 'installAnew'];
+
+const runningIn = ({ jobs }: World) => allOf(jobs).filter(({ state }) => state === 'running');
+
+/** The jobs of one store are one piece of work, and so are all installations. */
+const longWorkIn = (world: World): Set<string> =>
+  new Set(
+    runningIn(world).flatMap(({ kind, queue }) =>
+      LONG_JOBS.includes(kind) ? `${kind} ${queue?.store}` : [],
+    ),
+  );
+
+const shortWorkIn = (world: World): Wait['awaited'] | null => {
+  if (runningIn(world).some(({ kind }) => !LONG_JOBS.includes(kind))) return 'job';
+  return readAll(world.vms).some(isStarting) ? 'startup' : null;
+};
+
+/** Returns the first time at which `isOver` holds, or null if the datacenter comes to rest before that or before `by`. */
+const endOf = (play: Rehearsal, isOver: () => boolean, by: () => SimMs): SimMs | null => {
+  const { world } = play;
+  for (let at = play.nextAt(); at !== null && at <= by(); at = play.nextAt()) {
+    const seen = world.nextFact;
+    play.runUntil(at);
+    if ((world.nextFact !== seen && isOver()) || play.work > MAX_WORK) return at;
+  }
+  return null;
+};
+
+const nextWait = ({ world, tally }: DrillRun): Wait | undefined => {
+  const play = new Rehearsal(world, new Set());
+  const soon = world.now + TIMEOUT_MS;
+  const [short, long, down] = [shortWorkIn(world), longWorkIn(world), [...play.downWithFiles]];
+  if (short)
+    return {
+      to:
+        endOf(
+          play,
+          () => !shortWorkIn(play.world),
+          () => soon,
+        ) ?? soon,
+      awaited: short,
+    };
+  const hasJobEnded = () => !long.isSubsetOf(longWorkIn(play.world));
+  const workEnd = endOf(
+    play,
+    () => hasJobEnded() || down.some((vm) => !play.down.has(vm)),
+    () => Math.max(world.now, recoveryEndsAt(play.world)) + TIMEOUT_MS,
+  );
+  // Users reconnect a while after the last machine of their service is back.
+  const reconnected = presentServices(world)
+    .map(({ name }) => serviceOutagesIn(world, tally, name).at(-1)?.at(-1)!.to ?? 0)
+    .filter((to) => to > world.now && to < Infinity);
+  const waits: Wait[] = [
+    { to: workEnd ?? Infinity, awaited: long.size > 0 ? 'job' : 'startup' },
+    { to: reconnected.length > 0 ? Math.max(...reconnected) : Infinity, awaited: 'startup' },
+    ...[...tally.orders.values()].flatMap(({ order }): Wait | [] =>
+      order.do === 'healFault' && order.at > world.now ? { to: order.at, awaited: 'repair' } : [],
+    ),
+  ];
+  return waits.filter(({ to }) => to < Infinity).toSorted((a, b) => a.to - b.to)[0];
+};
+
+const known = new WeakMap<DrillRun, { steps: number; event: number; wait: Wait | undefined }>();
+
+/** The answer holds until its time, or until the learner's next step. */
+export const waitIn = (run: DrillRun): Wait | undefined => {
+  const [last, steps, { now, nextFact: event }] = [known.get(run), run.tally.orders.size, run.world];
+  const holds = last?.steps === steps && (last.wait ? now < last.wait.to : last.event === event);
+  if (!holds) known.set(run, { steps, event, wait: nextWait(run) });
+  return known.get(run)!.wait;
+};

@@ -1,0 +1,116 @@
+/** The drills of Practice it, which Learn writes, against the table of Continuity, which Plan writes. */
+import { readdirSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { disasterFile, disasterFiles } from '../../learn/drill/disaster/disaster.ts';
+import { playMoves, playSolution } from '../../learn/drill/play.ts';
+import { readDrill } from '../../learn/drill/read.ts';
+import { reviewOf } from '../../learn/drill/review.ts';
+import { drillVerdictOf } from '../../learn/drill/verdict.ts';
+import { columnsIn } from '../../plan/continuity/model/judge.ts';
+import { randomCompany } from '../../plan/continuity/worker/testing/random-company.ts';
+import { tableOf } from '../../plan/continuity/worker/testing/tables.ts';
+import { GRACE_MS, type Drill, type DrillMove } from '../../simulation/domain/exercise/drill.ts';
+import { NEW_DESIGNS } from '../../simulation/domain/new-datacenter/designs.ts';
+import type { Scenario } from '../../simulation/domain/scenario.ts';
+import { MINUTE } from '../../simulation/domain/units.ts';
+import { productDatacenter } from '../datacenters/product-datacenters.ts';
+import { once } from '../once.ts';
+import { eachNth, IS_THOROUGH, sampleSize } from '../sample-size.ts';
+import { followRunbook } from './learner.ts';
+
+const SAMPLES = readdirSync(new URL('../../../public/datacenters/', import.meta.url))
+  .map((file) => [file, productDatacenter(file.replace('.json', ''))] as const)
+  .filter(
+    ([file, { vms }]) =>
+      vms.length > 0 && (IS_THOROUGH || ['wholesaler.json', 'vmware-beside-hyper-v.json'].includes(file)),
+  );
+
+const COMPANIES = Array.from({ length: sampleSize(3, 40) }, (_, i) => {
+  const design = NEW_DESIGNS[i % NEW_DESIGNS.length];
+  return [`the company of seed ${i} (${design})`, randomCompany(String(i), design)] as const;
+});
+
+const drillIn = (file: unknown): Drill => {
+  const read = readDrill(JSON.parse(JSON.stringify(file)));
+  if (!read.ok) throw new Error(JSON.stringify(read.problems));
+  return read.drill;
+};
+
+const verdictOf = (drill: Drill, moves: readonly DrillMove[]) =>
+  drillVerdictOf(drill, playMoves(drill, 0, moves, []));
+
+describe.each<readonly [string, Scenario]>([...SAMPLES, ...COMPANIES])('given %s', (name, setup) => {
+  const table = () => once(`table of ${name}`, () => tableOf(setup, true));
+  const drawn = () =>
+    once(`drills of ${name}`, () =>
+      columnsIn(table())
+        .flatMap(({ plays }) => eachNth(3, plays))
+        .map((play) => {
+          const made = disasterFile(setup, play.strike);
+          return { play, made, drill: made.ok ? drillIn(made.file) : null };
+        }),
+    );
+  const drills = () => drawn().flatMap(({ play, drill }) => (drill ? { play, drill } : []));
+
+  it('then its four disasters are those that the headings of Continuity open', () => {
+    expect(disasterFiles(setup).map(({ strike }) => strike)).toEqual(
+      columnsIn(table()).map(({ worst }) => worst),
+    );
+  });
+
+  it('then a failure has no drill only if a service has no way back, and the reason names it', () => {
+    for (const { play, made } of drawn()) {
+      const lost = table().services.filter((_, i) => play.services[i].downtimeMs === null);
+      if (lost.length === play.services.length) expect(made.ok).toBe(false);
+      if (!made.ok) expect(made.reason).toContain(`no way back for ${lost[0].name}`);
+    }
+  });
+
+  it('when the runbook is played, then it scores 100, with the figures of Continuity', () => {
+    for (const { play, drill } of drills()) {
+      const { score, services } = drillVerdictOf(drill, playSolution(drill, 0));
+      expect([drill.title, score]).toEqual([drill.title, 100]);
+      table().services.forEach(({ name: service }, i) => {
+        const { downtimeMs, lostWorkMs } = play.services[i];
+        const own = services!.find((it) => it.name === service)?.runbook ?? { downtimeMs: 0, lostWorkMs: 0 };
+        expect([drill.title, service, own.downtimeMs]).toEqual([drill.title, service, downtimeMs]);
+        // A cell has the loss of the worst moment, and the drill that of its own.
+        expect(own.lostWorkMs === null).toBe(lostWorkMs === null);
+        expect(own.lostWorkMs ?? 0).toBeLessThanOrEqual(lostWorkMs ?? 0);
+      });
+    }
+  });
+
+  it('when a person follows the runbook one machine at a time, and skips each wait, then that scores 100', () => {
+    for (const { drill } of drills()) {
+      const { score, rows } = verdictOf(drill, followRunbook(drill, 3 * MINUTE));
+      const lost = rows.filter(({ points, of }) => points < of);
+      expect([drill.title, score, lost]).toEqual([drill.title, 100, []]);
+    }
+  });
+
+  it('when nothing is done, then the drill fails wherever the runbook has a step, and the debrief names one', () => {
+    for (const { drill } of drills()) {
+      const { verdict, review } = reviewOf(drill, playMoves(drill, 0, [], []));
+      const hasSteps = drill.variants[0].solution.length > 0;
+      expect([drill.title, verdict.passed]).toEqual([drill.title, !hasSteps]);
+      expect(review.flags.map(({ text }) => text.split(':')[0])).toEqual(hasSteps ? ['Left out'] : []);
+    }
+  });
+
+  it('when the restores are reversed, then that scores less exactly if a service is late, and the debrief names a restore', () => {
+    for (const { drill } of drills()) {
+      const { solution } = drill.variants[0];
+      if (!solution.some((move) => 'vms' in move)) continue;
+      const moves = solution.map((move) =>
+        'do' in move && move.do === 'restoreMachines' ? { ...move, vms: move.vms.toReversed() } : move,
+      );
+      const { verdict, review } = reviewOf(drill, playMoves(drill, 0, moves, []));
+      const isLate = verdict.services!.some(
+        ({ downtimeMs, runbook }) => (downtimeMs ?? Infinity) > (runbook.downtimeMs ?? Infinity) + GRACE_MS,
+      );
+      expect([drill.title, verdict.score < 100]).toEqual([drill.title, isLate]);
+      if (isLate) expect(review.lead.text).toMatch(/^You restored \S+ before \S+\.$/);
+    }
+  });
+});

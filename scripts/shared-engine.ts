@@ -31,7 +31,7 @@ export function sharedEngine(root: string): Plugin {
   const idOf = (file: string) => normalizePath(resolve(root, file));
   /** The modules that the page and a worker load at once, and all that a worker may load. */
   let [firstOfPage, firstOfWorker, ofWorkers] = [new Set<string>(), new Set<string>(), new Set<string>()];
-  const chunksOfWorkers = new Set<string>();
+  let [firstChunks, chunksOfWorkers] = [new Set<string>(), new Set<string>()];
 
   /** They save requests. A group takes along all that its modules import, unless an earlier group has it. */
   const groups: Rolldown.CodeSplittingGroup[] = [
@@ -59,9 +59,12 @@ export function sharedEngine(root: string): Plugin {
       // Vite announces a failed `import()` on `window`, which a worker lacks.
       define: { 'window.dispatchEvent': 'globalThis.dispatchEvent' },
       build: {
-        // Preloading needs a document.
         modulePreload: {
-          resolveDependencies: (_, files, { hostId }) => (chunksOfWorkers.has(hostId) ? [] : files),
+          resolveDependencies: (_, files, { hostId, hostType }) => {
+            if (hostType === 'html') return files;
+            // A worker has no document to preload with, and Firefox logs an error for a script that already runs.
+            return chunksOfWorkers.has(hostId) ? [] : files.filter((file) => !firstChunks.has(file));
+          },
         },
         rolldownOptions: { output: { codeSplitting: { groups } } },
       },
@@ -95,12 +98,14 @@ export function sharedEngine(root: string): Plugin {
     },
     generateBundle(_, bundle) {
       const chunkOf = (file: string) => bundle[file] as Rolldown.OutputChunk;
-      const entry = Object.keys(bundle).find((file) => chunkOf(file).facadeModuleId === idOf(WORKER))!;
-      for (const file of reachedFrom(entry, (it) => [
+      const entryOf = (file: string) =>
+        Object.keys(bundle).find((it) => chunkOf(it).facadeModuleId === idOf(file))!;
+      firstChunks = reachedFrom(entryOf('index.html'), (it) => chunkOf(it).imports);
+      chunksOfWorkers = reachedFrom(entryOf(WORKER), (it) => [
         ...chunkOf(it).imports,
         ...chunkOf(it).dynamicImports,
-      ])) {
-        chunksOfWorkers.add(file);
+      ]);
+      for (const file of chunksOfWorkers) {
         // The bundler's own helpers are in no import graph.
         const ofPage = chunkOf(file).moduleIds.find((id) => !ofWorkers.has(id) && !id.startsWith('\0'));
         if (ofPage) this.error(`The workers would load ${ofPage}, a module of the page, with ${file}.`);

@@ -1,6 +1,6 @@
 /**
  * Removes named objects, so that nothing pending or active refers to them. Their names are kept, within a limit, for
- * events, outages and jobs to show (`docs/virtual-machines.md`).
+ * events, outages and jobs to show.
  */
 import type { CauseId, ClusterId } from '../../domain/ids.ts';
 import type { EntityOf, IdOf, Kind } from '../../domain/records.ts';

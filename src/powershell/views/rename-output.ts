@@ -2,6 +2,7 @@
  * Replaces real names with neutral ones in output that PowerShell has already formatted. A column may have truncated a
  * name or wrapped it onto further lines, and a name of another length would shift the columns after it.
  */
+import { countBefore } from '../../lib/binary-search.ts';
 import { spellings, type Rename, type Replacement } from '../../lib/format/renamer.ts';
 
 const DOTS = '...';
@@ -22,19 +23,8 @@ type Found = { pieces: Piece[]; after: string; length: number };
 const isBoundary = (text: string, at: number): boolean =>
   at === 0 || !IN_WORD.test(text.slice(at - 1, at + 1));
 
-/** Returns the index of the first sorted text that is not less than `text`. */
-const lowerBound = (sorted: readonly string[], text: string): number => {
-  let [low, high] = [0, sorted.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (sorted[middle] < text) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-};
-
 const beginsOneOf = (sorted: readonly string[], text: string): boolean =>
-  sorted[lowerBound(sorted, text)]?.startsWith(text) ?? false;
+  sorted[countBefore(sorted, (it) => it < text)]?.startsWith(text) ?? false;
 
 const reversed = (text: string): string => text.split('').reverse().join('');
 
@@ -109,7 +99,7 @@ class Finder {
 
   /** Returns the neutral name for a prefix, or an empty string if the prefix is ambiguous or too short. */
   #meantBy(begun: string): string {
-    const first = lowerBound(this.#sorted, begun);
+    const first = countBefore(this.#sorted, (it) => it < begun);
     const after = this.#table.get(this.#sorted[first])!;
     for (let i = first; this.#sorted[i]?.startsWith(begun); i += 1)
       if (this.#table.get(this.#sorted[i]) !== after) return '';

@@ -1,4 +1,5 @@
 /** Converts measured step functions into the rows of a chart or a table. */
+import { countBefore } from '../../../lib/binary-search.ts';
 import type { Series, SeriesKey } from './measured.ts';
 import type { SimMs } from '../../../simulation/domain/units.ts';
 
@@ -12,17 +13,8 @@ const MAX_ROWS = 200;
 
 type Steps = Pick<Series, 'at' | 'values'>;
 
-/** Returns the index of the step in effect at an instant, by binary search; -1 before the first step. */
-const stepAt = ({ at }: Steps, instant: SimMs): number => {
-  let low = 0;
-  let high = at.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (at[middle] <= instant) low = middle + 1;
-    else high = middle;
-  }
-  return low - 1;
-};
+/** Returns the index of the step in effect at an instant; -1 before the first step. */
+const stepAt = ({ at }: Steps, instant: SimMs): number => countBefore(at, (it) => it <= instant) - 1;
 
 /** Returns the value in effect at an instant; 0 before the first step. */
 export const valueAt = (steps: Steps, instant: SimMs): number => steps.values[stepAt(steps, instant)] ?? 0;

@@ -1,4 +1,5 @@
 /** Filters and sorts incrementally, for lists in which a few of thousands of rows change at a time. */
+import { countBefore } from '../../../lib/binary-search.ts';
 import { compareKeys, orderKey, type OrderKey } from '../text/natural-order.ts';
 import type { GridValue } from './grid-types.ts';
 
@@ -50,13 +51,8 @@ const merged = (many: readonly number[], few: readonly number[], compare: Compar
   const all: number[] = [];
   let taken = 0;
   for (const place of few) {
-    let [low, high] = [taken, many.length];
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (compare(many[middle], place) < 0) low = middle + 1;
-      else high = middle;
-    }
-    while (taken < low) all.push(many[taken++]);
+    const end = countBefore(many, (other) => compare(other, place) < 0, taken);
+    while (taken < end) all.push(many[taken++]);
     all.push(place);
   }
   return all.concat(many.slice(taken));

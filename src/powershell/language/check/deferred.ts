@@ -2,6 +2,7 @@
  * Supports running an input anyway: each unsupported statement is replaced by its refusal, which ends the input when it
  * is reached.
  */
+import { countBefore } from '../../../lib/binary-search.ts';
 import { Hoisted, type NotSimulated, type Span } from '../errors.ts';
 import type { Body, Statement } from '../syntax/tree.ts';
 import { allNodes, type AnyNode } from './walk.ts';
@@ -24,13 +25,8 @@ type StatementPosition = { list: Statement[]; index: number };
  * thousands of statements, each with a refusal.
  */
 function indexIn(list: readonly Statement[], { start, end }: Span): number {
-  let [low, high] = [0, list.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (list[middle].start <= start) low = middle + 1;
-    else high = middle;
-  }
-  return low > 0 && list[low - 1].end >= end ? low - 1 : -1;
+  const index = countBefore(list, (it) => it.start <= start) - 1;
+  return index >= 0 && list[index].end >= end ? index : -1;
 }
 
 /** Returns a function that finds the innermost statement around a span. */

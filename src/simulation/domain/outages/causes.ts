@@ -1,4 +1,5 @@
 /** Describes the cause of an outage: the fault, or else the first event. */
+import { countBefore } from '../../../lib/binary-search.ts';
 import { jobLabel } from '../actions/job-labels.ts';
 import { capitalized } from '../diagnosis/wording.ts';
 import { eventSentence, eventText, type NameOf } from './event-text.ts';
@@ -63,18 +64,10 @@ export type Cause = {
   several: ClauseFrame;
 };
 
-/** A binary search: events are sorted by id. */
+/** `events` must be sorted by id. */
 const eventAt = (events: readonly SimEvent[], id: SimEventId): SimEvent | undefined => {
-  let low = 0;
-  let high = events.length - 1;
-  while (low <= high) {
-    const middle = (low + high) >> 1;
-    const found = events[middle];
-    if (found.id === id) return found;
-    if (found.id < id) low = middle + 1;
-    else high = middle - 1;
-  }
-  return undefined;
+  const found = events.at(countBefore(events, (it) => it.id < id));
+  return found?.id === id ? found : undefined;
 };
 
 /** Returns the chain of causes that ends with an event, beginning with the earliest one still known. */

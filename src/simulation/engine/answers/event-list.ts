@@ -1,4 +1,5 @@
 /** The event list: the retained history, filtered and paged. */
+import { countBefore } from '../../../lib/binary-search.ts';
 import { idsWithin, subjectOf, type EntityLookup } from '../../domain/outages/event-subject.ts';
 import { eventSentence } from '../../domain/outages/event-text.ts';
 import {
@@ -66,21 +67,10 @@ const testsOf = (world: World, args: Args): Passes[] => {
   return tests;
 };
 
-/** Counts the events before `id` by binary search. The list is sorted oldest first. */
-const countBefore = (events: readonly SimEvent[], id: number): number => {
-  let [low, high] = [0, events.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (events[middle].id < id) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-};
-
 export function* listEvents(world: World, args: Args): Sliced<Answer<'events'>> {
   const { before = Number.POSITIVE_INFINITY, after = 0, oldestFirst = false, limit } = args;
   const all = eventsSince(world.history, after + 1);
-  const count = countBefore(all, before);
+  const count = countBefore(all, ({ id }) => id < before);
   const tests = testsOf(world, args);
   const found: SimEvent[] = [];
   let leftOut = 0;

@@ -2,6 +2,7 @@
  * The event history, which is limited in size. An event that something still refers to is kept with its whole chain of
  * causes. So is the eviction of a node, which preserves the node's name.
  */
+import { countBefore } from '../../../lib/binary-search.ts';
 import type { SimEvent } from '../../domain/events.ts';
 import type { SimEventId } from '../../domain/ids.ts';
 import type { Outage, Vm } from '../../domain/records/virtual-machines.ts';
@@ -72,16 +73,8 @@ export const eventOf = ({ older, from, blocks }: History, id: SimEventId): SimEv
     const block = blocks[index >> BLOCK_BITS];
     return block[index & (BLOCK - 1)];
   }
-  let low = 0;
-  let high = older.length - 1;
-  while (low <= high) {
-    const middle = (low + high) >> 1;
-    const found = older[middle];
-    if (found.id === id) return found;
-    if (found.id < id) low = middle + 1;
-    else high = middle - 1;
-  }
-  return null;
+  const found = older.at(countBefore(older, (it) => it.id < id));
+  return found?.id === id ? found : null;
 };
 
 /** Returns an event's chain of causes, as far as it is retained, with the root first. */

@@ -5,7 +5,7 @@ import { settleGuestCluster } from '../guests/membership.ts';
 import { crashApplication, repairApplication } from '../hyperv/guest.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
 import { checkGuestRuns } from './vm-checks.ts';
-import type { FaultRule } from './fault-rule.ts';
+import { refuseFault, type FaultRule } from './fault-rule.ts';
 
 const checkHasApplication = (world: ReadWorld, id: VmId): Refusal | null => {
   const { name, app, phase, guestCluster } = world.vms[id];
@@ -14,7 +14,7 @@ const checkHasApplication = (world: ReadWorld, id: VmId): Refusal | null => {
     cluster === null
       ? app !== 'none' && phase.kind === 'running' && phase.guest.kind === 'ready'
       : isAnswering(cluster) && 'on' in cluster.application && cluster.application.on === id;
-  return here ? null : { ok: false, because: 'application-not-here', field: 'fault.vm', facts: { vm: name } };
+  return here ? null : refuseFault('application-not-here', 'vm', { vm: name });
 };
 
 const inCluster = (ctx: Ctx, vm: VmId, act: typeof crash, cause: number): boolean => {

@@ -4,16 +4,15 @@ import type { Refusal } from '../../domain/refusals.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { timingOf } from '../kernel/timing.ts';
 import { checkFaultHostIsNode, checkFaultHostOn } from './checks.ts';
-import type { FaultRule } from './fault-rule.ts';
+import { refuseFault, type FaultRule } from './fault-rule.ts';
 
 const nodeOf = (world: ReadWorld, host: HostId) => world.nodes[world.hosts[host].node!];
 
-const notRunning = (world: ReadWorld, host: HostId): Refusal => ({
-  ok: false,
-  because: 'service-not-running',
-  field: 'fault.host',
-  facts: { host: world.hosts[host].name, state: nodeOf(world, host).phase.kind },
-});
+const notRunning = (world: ReadWorld, host: HostId): Refusal =>
+  refuseFault('service-not-running', 'host', {
+    host: world.hosts[host].name,
+    state: nodeOf(world, host).phase.kind,
+  });
 
 export const clusterServiceKill: FaultRule<'clusterServiceKill'> = {
   check: (world, { host }) =>
@@ -34,9 +33,7 @@ export const clusterServiceHang: FaultRule<'clusterServiceHang'> = {
     if (no) return no;
     const { phase, hungUntil, name } = nodeOf(world, host);
     if (phase.kind !== 'active') return notRunning(world, host);
-    return hungUntil === null
-      ? null
-      : { ok: false, because: 'service-hung', field: 'fault.host', facts: { host: name } };
+    return hungUntil === null ? null : refuseFault('service-hung', 'host', { host: name });
   },
   inject: (ctx, { host }, cause) =>
     void ctx.emit('serviceHung', { node: nodeOf(ctx.world, host).id, host }, { cause }),

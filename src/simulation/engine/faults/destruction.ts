@@ -2,7 +2,6 @@
 import type { Damage, LossCause } from '../../domain/backup/disaster.ts';
 import type { Fault } from '../../domain/faults.ts';
 import type { ArrayId, CauseId, ServerId, SiteId } from '../../domain/ids.ts';
-import type { Refusal, RefusalCode } from '../../domain/refusals.ts';
 import { endRebuild, restoreData } from '../hardware/array-disks.ts';
 import { destroys } from '../hardware/disasters.ts';
 import { endFaults } from '../hardware/ended-faults.ts';
@@ -12,17 +11,10 @@ import { keepFromStarting, loseVmFiles, machinesWithDataOn } from '../hyperv/los
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
 import { PRIORITY } from '../kernel/priority.ts';
 import { allOf } from '../kernel/small-tables.ts';
-import type { FaultRule } from './fault-rule.ts';
+import { refuseFault, type FaultRule } from './fault-rule.ts';
 import { cutPower, restorePower } from './site-power-loss.ts';
 import { siteLoss } from './sites.ts';
 import { losePoints } from './store-losses.ts';
-
-const no = (because: RefusalCode, field: string, facts: Refusal['facts']): Refusal => ({
-  ok: false,
-  because,
-  field: `fault.${field}`,
-  facts,
-});
 
 /** Takes all data of these arrays. They are marked first, because a copy on one of them is no way back for another. */
 export const eraseArrays = (ctx: Ctx, ids: readonly ArrayId[], by: LossCause, cause: CauseId): void => {
@@ -97,7 +89,7 @@ const renewContents = (ctx: Ctx, fault: Fault, cause: CauseId): void => {
 export const arrayDestroyed: FaultRule<'arrayDestroyed'> = {
   check: ({ arrays }, { array }) =>
     arrays[array].damage === 'destroyed'
-      ? no('already-destroyed', 'array', { name: arrays[array].name })
+      ? refuseFault('already-destroyed', 'array', { name: arrays[array].name })
       : null,
   inject: (ctx, { array }, cause) => eraseArrays(ctx, [array], 'array', cause),
   heal: (ctx, { array }, cause) => {
@@ -124,7 +116,7 @@ export const siteDestroyed: FaultRule<'siteDestroyed'> = {
 };
 
 export const datacenterDestroyed: FaultRule<'datacenterDestroyed'> = {
-  check: ({ sites }) => (allOf(sites).length > 0 ? no('datacenter-has-sites', 'kind', {}) : null),
+  check: ({ sites }) => (allOf(sites).length > 0 ? refuseFault('datacenter-has-sites', 'kind', {}) : null),
   inject: (ctx, fault, cause) => {
     cutPower(ctx, () => true, cause);
     destroyContents(ctx, fault, cause);

@@ -5,7 +5,7 @@ import type { Refusal } from '../../domain/refusals.ts';
 import { isSiteDark } from '../hardware/site-power.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
 import { listOtherOutage } from '../kernel/outages.ts';
-import type { FaultRule } from './fault-rule.ts';
+import { refuseFault, type FaultRule } from './fault-rule.ts';
 
 export const duplicateIP: FaultRule<'duplicateIP'> = {
   check: () => null,
@@ -26,12 +26,7 @@ const checkHasRole = (world: ReadWorld, id: ServerId, role: ServerRole): Refusal
   const { name, roles } = world.servers[id];
   return roles.includes(role)
     ? null
-    : {
-        ok: false,
-        because: 'server-has-no-role',
-        field: 'fault.server',
-        facts: { server: name, role: ROLE_LABELS[role] },
-      };
+    : refuseFault('server-has-no-role', 'server', { server: name, role: ROLE_LABELS[role] });
 };
 
 export const stopRole = (ctx: Ctx, id: ServerId, role: ServerRole, cause: number): void => {

@@ -1,16 +1,10 @@
 /** Which faults can happen to ESX (R-921). Those of hardware, networks and guests apply as they do to Hyper-V. */
 import { FAULT_CATALOGUE, faultValues, isTarget, type Fault, type FaultKind } from '../../domain/faults.ts';
-import type { Refusal, RefusalCode } from '../../domain/refusals.ts';
+import type { Refusal } from '../../domain/refusals.ts';
 import { esxObject } from '../hardware/esx-object.ts';
 import { isPlugged } from '../hardware/network.ts';
 import type { ReadWorld } from '../kernel/context.ts';
-
-const refuse = (because: RefusalCode, field: string, facts: Refusal['facts']): Refusal => ({
-  ok: false,
-  because,
-  field,
-  facts,
-});
+import { refuseFault } from './fault-rule.ts';
 
 const NO_CLUSTER_SERVICE = 'has no cluster service';
 const NO_SIDES = 'is not part of a failover cluster. Cut the host off, or fail its adapter';
@@ -38,16 +32,16 @@ const checkPair = (
   fault: Extract<Fault, { kind: 'pairLoss' | 'routeLoss' }>,
 ): Refusal | null => {
   const [host, other] = [world.hosts[fault.host], world.hosts[fault.other]];
-  if (host.id === other.id) return refuse('same-host', 'fault.other', { host: host.name });
+  if (host.id === other.id) return refuseFault('same-host', 'other', { host: host.name });
   const { label } = FAULT_CATALOGUE[fault.kind];
   if (host.esx?.virtualCenter !== other.esx?.virtualCenter) {
     const is = `exchanges no heartbeats with ${host.name}`;
-    return refuse('not-for-esx', 'fault.other', { what: `The fault "${label}"`, name: other.name, is });
+    return refuseFault('not-for-esx', 'other', { what: `The fault "${label}"`, name: other.name, is });
   }
   if (fault.kind === 'pairLoss') return null;
   const unplugged = [host, other].find(({ id }) => !isPlugged(world, id, fault.network));
   const network = world.networks[fault.network].name;
-  return unplugged ? refuse('no-such-adapter', 'fault.network', { host: unplugged.name, network }) : null;
+  return unplugged ? refuseFault('no-such-adapter', 'network', { host: unplugged.name, network }) : null;
 };
 
 /**
@@ -63,8 +57,7 @@ export const checkEsxFault = (world: ReadWorld, fault: Fault): Refusal | null | 
   if (!target?.it) return undefined;
   const is = INAPPLICABLE[fault.kind];
   const what = `The fault "${FAULT_CATALOGUE[fault.kind].label}"`;
-  if (is !== undefined)
-    return refuse('not-for-esx', `fault.${target.name}`, { what, name: target.it.name, is });
+  if (is !== undefined) return refuseFault('not-for-esx', target.name, { what, name: target.it.name, is });
   if (fault.kind === 'pairLoss' || fault.kind === 'routeLoss') return checkPair(world, fault);
   return fault.kind === 'partition' ? null : undefined;
 };

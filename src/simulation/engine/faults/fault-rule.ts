@@ -1,6 +1,6 @@
 import type { FaultKind, FaultOf } from '../../domain/faults.ts';
 import type { CauseId } from '../../domain/ids.ts';
-import type { Refusal } from '../../domain/refusals.ts';
+import type { Refusal, RefusalCode } from '../../domain/refusals.ts';
 import type { SimMs } from '../../domain/units.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
 
@@ -20,3 +20,11 @@ export type FaultRule<K extends FaultKind> = {
   /** Not called for instantaneous faults. `since` is when the fault began. */
   heal(ctx: Ctx, fault: FaultOf<K>, cause: CauseId, since: SimMs): void;
 };
+
+/** Refuses because of a field of the fault. */
+export const refuseFault = (because: RefusalCode, field: string, facts: Refusal['facts']): Refusal => ({
+  ok: false,
+  because,
+  field: `fault.${field}`,
+  facts,
+});

@@ -17,7 +17,7 @@ import type { Refusal, RefusalCode } from '../../domain/refusals.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
 import { newFault } from '../records/management.ts';
 import { checkEsxFault } from './esx.ts';
-import type { FaultRule } from './fault-rule.ts';
+import { refuseFault, type FaultRule } from './fault-rule.ts';
 import { FAULT_RULES } from './fault-table.ts';
 import { checkPoolFault } from './pools.ts';
 
@@ -79,23 +79,20 @@ const checkAmount = (fault: Fault): Refusal | null => {
   );
   if (!wrong) return null;
   const [name, field, value] = wrong as [string, Extract<FaultField, { min: number }>, number];
-  return {
-    ok: false,
-    because: 'amount-out-of-range',
-    field: `fault.${name}`,
-    facts: { what: field.label, value, least: field.min, most: field.max },
-  };
+  return refuseFault('amount-out-of-range', name, {
+    what: field.label,
+    value,
+    least: field.min,
+    most: field.max,
+  });
 };
 
 const checkNotActive = (world: ReadWorld, fault: Fault): Refusal | null => {
   const active = Object.values(world.faults).some((other) => sameFault(other.fault as Fault, fault));
   return active && !ruleOf(fault).again?.(world, fault)
-    ? {
-        ok: false,
-        because: 'fault-already-active',
-        field: `fault.${targetsOf(fault).at(0)?.[0] ?? 'kind'}`,
-        facts: { subject: subjectOf(world, fault) },
-      }
+    ? refuseFault('fault-already-active', targetsOf(fault).at(0)?.[0] ?? 'kind', {
+        subject: subjectOf(world, fault),
+      })
     : null;
 };
 

@@ -6,12 +6,12 @@ import type { VmId } from '../../domain/ids.ts';
 import type { Refusal } from '../../domain/refusals.ts';
 import { setSurge } from '../hyperv/surge.ts';
 import type { ReadWorld } from '../kernel/context.ts';
-import type { FaultRule } from './fault-rule.ts';
+import { refuseFault, type FaultRule } from './fault-rule.ts';
 import { checkGuestRuns } from './vm-checks.ts';
 
 const checkHasStaticMemory = (world: ReadWorld, id: VmId): Refusal | null => {
   const { name, dynamicMemory } = world.vms[id];
-  return dynamicMemory && { ok: false, because: 'memory-is-dynamic', field: 'fault.vm', facts: { vm: name } };
+  return dynamicMemory && refuseFault('memory-is-dynamic', 'vm', { vm: name });
 };
 
 export const cpuSurge: FaultRule<'cpuSurge'> = {

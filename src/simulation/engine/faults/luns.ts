@@ -5,14 +5,14 @@ import { freeSpaceMB } from '../hardware/lun-space.ts';
 import { steal } from '../hardware/lun.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { allOf } from '../kernel/small-tables.ts';
-import type { FaultRule } from './fault-rule.ts';
+import { refuseFault, type FaultRule } from './fault-rule.ts';
 
 const checkNotHeld = (world: ReadWorld, id: LunId): Refusal | null => {
   const { cluster, mountedOn, stolen, name, witness } = world.luns[id];
-  if (witness) return { ok: false, because: 'witness-is-defended', field: 'fault.lun', facts: { lun: name } };
+  if (witness) return refuseFault('witness-is-defended', 'lun', { lun: name });
   return cluster !== null && mountedOn !== null && !stolen
     ? null
-    : { ok: false, because: 'lun-not-held', field: 'fault.lun', facts: { lun: name } };
+    : refuseFault('lun-not-held', 'lun', { lun: name });
 };
 
 export const reservationStolen: FaultRule<'reservationStolen'> = {
@@ -25,16 +25,8 @@ export const lunFill: FaultRule<'lunFill'> = {
   check: (world, { lun, freeMB }): Refusal | null => {
     const { name, passThrough } = world.luns[lun];
     const free = freeSpaceMB(world, lun);
-    if (passThrough)
-      return { ok: false, because: 'lun-has-no-files', field: 'fault.lun', facts: { lun: name } };
-    return free > freeMB
-      ? null
-      : {
-          ok: false,
-          because: 'lun-has-less-free',
-          field: 'fault.freeMB',
-          facts: { lun: name, freeMB: free },
-        };
+    if (passThrough) return refuseFault('lun-has-no-files', 'lun', { lun: name });
+    return free > freeMB ? null : refuseFault('lun-has-less-free', 'freeMB', { lun: name, freeMB: free });
   },
   inject: (ctx, { lun: id, freeMB }, cause) => {
     const free = freeSpaceMB(ctx.world, id);

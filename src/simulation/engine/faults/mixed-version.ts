@@ -2,14 +2,12 @@
  * F-44: a host is installed with a different version of Windows Server. This has no effect until its cluster service
  * starts.
  */
-import type { FaultRule } from './fault-rule.ts';
+import { refuseFault, type FaultRule } from './fault-rule.ts';
 
 export const mixedVersionJoin: FaultRule<'mixedVersionJoin'> = {
   check: (world, { host }) => {
     const { name, power } = world.hosts[host];
-    return power.kind === 'on'
-      ? { ok: false, because: 'host-still-on', field: 'fault.host', facts: { host: name } }
-      : null;
+    return power.kind === 'on' ? refuseFault('host-still-on', 'host', { host: name }) : null;
   },
   inject: (ctx, { host }) => {
     ctx.edit('hosts', host).otherOs = true;

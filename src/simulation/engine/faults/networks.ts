@@ -3,7 +3,7 @@ import type { AdapterKey } from '../../domain/hosts/adapters.ts';
 import type { FaultOf } from '../../domain/faults.ts';
 import { trunkSides } from '../../domain/faults/network-faults.ts';
 import type { CauseId, HostId } from '../../domain/ids.ts';
-import type { Refusal, RefusalCode } from '../../domain/refusals.ts';
+import type { Refusal } from '../../domain/refusals.ts';
 import {
   cut,
   isPlugged,
@@ -16,19 +16,12 @@ import {
 import { endJitter, startJitter } from '../cluster/membership/jitter.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
 import { checkFaultHostIsNode } from './checks.ts';
-import type { FaultRule } from './fault-rule.ts';
-
-const refuse = (because: RefusalCode, field: string, facts: Refusal['facts']): Refusal => ({
-  ok: false,
-  because,
-  field: `fault.${field}`,
-  facts,
-});
+import { refuseFault, type FaultRule } from './fault-rule.ts';
 
 const checkNotPlugged = (world: ReadWorld, host: HostId, network: `network:${number}`): Refusal | null =>
   isPlugged(world, host, network)
     ? null
-    : refuse('no-such-adapter', 'network', {
+    : refuseFault('no-such-adapter', 'network', {
         host: world.hosts[host].name,
         network: world.networks[network].name,
       });
@@ -38,10 +31,13 @@ const checkPair = (world: ReadWorld, host: HostId, other: HostId): Refusal | nul
   const [a, b] = [world.hosts[host], world.hosts[other]];
   const alone = checkFaultHostIsNode(world, host);
   if (alone !== null) return alone;
-  if (host === other) return refuse('same-host', 'other', { host: a.name });
+  if (host === other) return refuseFault('same-host', 'other', { host: a.name });
   return b.cluster === a.cluster
     ? null
-    : refuse('target-not-in-cluster', 'other', { host: b.name, cluster: world.clusters[a.cluster!].name });
+    : refuseFault('target-not-in-cluster', 'other', {
+        host: b.name,
+        cluster: world.clusters[a.cluster!].name,
+      });
 };
 
 /**
@@ -62,7 +58,7 @@ export const nicFailure: FaultRule<'nicFailure'> = {
     const alone = checkNotPlugged(world, host, network);
     const { length } = teamOf(world, host, network);
     return alone === null && adapter !== 'all' && Number(adapter) > length
-      ? refuse('no-such-port', 'adapter', {
+      ? refuseFault('no-such-port', 'adapter', {
           host: world.hosts[host].name,
           network: world.networks[network].name,
           count: length === 1 ? 'one adapter' : `${length} adapters`,
@@ -122,18 +118,21 @@ const cutFrom = (world: ReadWorld, host: HostId, hosts: readonly HostId[]): CutE
 /** Refuses unless the hosts are distinct nodes of one cluster, and not all of its nodes. */
 const checkSide = (world: ReadWorld, hosts: readonly HostId[]): Refusal | null => {
   const [first] = hosts;
-  if (first === undefined) return refuse('nobody-named', 'hosts', {});
+  if (first === undefined) return refuseFault('nobody-named', 'hosts', {});
   for (const [i, host] of hosts.entries()) {
     const { name, node, cluster } = world.hosts[host];
-    if (node === null) return refuse('not-a-node', 'hosts', { host: name });
-    if (hosts.indexOf(host) !== i) return refuse('same-host', 'hosts', { host: name });
+    if (node === null) return refuseFault('not-a-node', 'hosts', { host: name });
+    if (hosts.indexOf(host) !== i) return refuseFault('same-host', 'hosts', { host: name });
     const ours = world.hosts[first].cluster!;
     if (cluster !== ours)
-      return refuse('target-not-in-cluster', 'hosts', { host: name, cluster: world.clusters[ours].name });
+      return refuseFault('target-not-in-cluster', 'hosts', {
+        host: name,
+        cluster: world.clusters[ours].name,
+      });
   }
   return othersThan(world, hosts).length > 0
     ? null
-    : refuse('nobody-left', 'hosts', { cluster: world.clusters[world.hosts[first].cluster!].name });
+    : refuseFault('nobody-left', 'hosts', { cluster: world.clusters[world.hosts[first].cluster!].name });
 };
 
 export const split: FaultRule<'split'> = {
@@ -160,7 +159,7 @@ const acrossTheTrunk = (before: readonly HostId[]): CutEnds[] =>
 const checkNoneIsEvicted = (world: ReadWorld, host: HostId): Refusal | null => {
   const { nodes } = world.clusters[world.hosts[host].cluster!];
   const going = nodes.find((node) => world.nodes[node].leaving?.evicted);
-  return going === undefined ? null : refuse('node-leaving', 'host', { host: world.nodes[going].name });
+  return going === undefined ? null : refuseFault('node-leaving', 'host', { host: world.nodes[going].name });
 };
 
 export const trunkLoss: FaultRule<'trunkLoss'> = {
@@ -168,7 +167,7 @@ export const trunkLoss: FaultRule<'trunkLoss'> = {
     const refusal = checkFaultHostIsNode(world, host) ?? checkNoneIsEvicted(world, host);
     if (refusal !== null || sides(world, host)[0].length > 0) return refusal;
     const { name, cluster } = world.hosts[host];
-    return refuse('nobody-to-part-from', 'host', { host: name, cluster: world.clusters[cluster!].name });
+    return refuseFault('nobody-to-part-from', 'host', { host: name, cluster: world.clusters[cluster!].name });
   },
   inject: (ctx, { host }, cause) => {
     const [before, behind] = sides(ctx.world, host);

@@ -2,7 +2,7 @@ import type { CauseId, HostId } from '../../domain/ids.ts';
 import { losePower, powerOn } from '../hardware/host.ts';
 import { isSiteDark } from '../hardware/site-power.ts';
 import type { Ctx } from '../kernel/context.ts';
-import type { FaultRule } from './fault-rule.ts';
+import { refuseFault, type FaultRule } from './fault-rule.ts';
 
 export const returnPower = (ctx: Ctx, host: HostId, cause: CauseId): void => {
   if (ctx.world.hosts[host].damage === 'attacked') return;
@@ -16,9 +16,7 @@ export const returnPower = (ctx: Ctx, host: HostId, cause: CauseId): void => {
 export const nodePowerLoss: FaultRule<'nodePowerLoss'> = {
   check: (world, { host: id }) => {
     const host = world.hosts[id];
-    return host.power.kind === 'off'
-      ? { ok: false, because: 'host-already-off', field: 'fault.host', facts: { host: host.name } }
-      : null;
+    return host.power.kind === 'off' ? refuseFault('host-already-off', 'host', { host: host.name }) : null;
   },
   inject: (ctx, fault, cause) => losePower(ctx, fault.host, cause),
   heal: (ctx, fault, cause) => returnPower(ctx, fault.host, cause),

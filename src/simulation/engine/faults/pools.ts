@@ -7,19 +7,12 @@ import type { CauseId, HostId } from '../../domain/ids.ts';
 import { ARRAY_ONLY_FAULTS } from '../../domain/pools/faults-of-arrays.ts';
 import { freeMB } from '../../domain/pools/layouts.ts';
 import type { DriveOut, ReadPool } from '../../domain/pools/pool.ts';
-import type { Refusal, RefusalCode } from '../../domain/refusals.ts';
+import type { Refusal } from '../../domain/refusals.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { updatePoolSpace } from '../hardware/pool-space.ts';
 import { poolOfHost, poolsIn, serverIn, volumesIn } from '../hardware/pools.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
-import type { FaultRule } from './fault-rule.ts';
-
-const no = (because: RefusalCode, field: string, facts: Refusal['facts']): Refusal => ({
-  ok: false,
-  because,
-  field: `fault.${field}`,
-  facts,
-});
+import { refuseFault, type FaultRule } from './fault-rule.ts';
 
 /** Returns the working drive with the lowest number. Capacity drives and cache drives are numbered separately. */
 const nextDrive = (pool: ReadPool, host: HostId, why: DriveOut['why']): number | undefined => {
@@ -40,8 +33,10 @@ const driveFault = (why: DriveOut['why']) => ({
   check: (world: ReadWorld, { host }: { host: HostId }): Refusal | null => {
     const facts = { host: world.hosts[host].name, what: why === 'cacheFailed' ? 'cache' : 'capacity' };
     const found = poolOfHost(world, host);
-    if (found === undefined) return no('host-without-pool', 'host', facts);
-    return nextDrive(found.pool, host, why) === undefined ? no('no-working-drive', 'host', facts) : null;
+    if (found === undefined) return refuseFault('host-without-pool', 'host', facts);
+    return nextDrive(found.pool, host, why) === undefined
+      ? refuseFault('no-working-drive', 'host', facts)
+      : null;
   },
   again: () => true,
   inject: (ctx: Ctx, { host }: { host: HostId }, cause: CauseId): void => {
@@ -71,8 +66,10 @@ export const cacheDriveFailure: FaultRule<'cacheDriveFailure'> = driveFault('cac
 export const poolFill: FaultRule<'poolFill'> = {
   check: (world, { array }) => {
     const { pool, name } = world.arrays[array];
-    if (pool === undefined) return no('array-is-no-pool', 'array', { array: name });
-    return freeMB(pool, volumesIn(world, array)) < 1 ? no('pool-is-full', 'array', { pool: name }) : null;
+    if (pool === undefined) return refuseFault('array-is-no-pool', 'array', { array: name });
+    return freeMB(pool, volumesIn(world, array)) < 1
+      ? refuseFault('pool-is-full', 'array', { pool: name })
+      : null;
   },
   inject: (ctx, { array }, cause) => {
     const pool = ctx.edit('arrays', array).pool!;
@@ -92,7 +89,7 @@ export const checkPoolFault = (world: ReadWorld, fault: Fault): Refusal | null =
     const found = poolsIn(world).find(({ id, luns, pool }) =>
       isPart([id, ...luns, ...pool.servers.map((it) => it.host)]),
     );
-    if (found) return no('fault-not-of-pool', name, { pool: found.name });
+    if (found) return refuseFault('fault-not-of-pool', name, { pool: found.name });
   }
   return null;
 };

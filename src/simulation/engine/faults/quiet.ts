@@ -10,9 +10,9 @@ import { editNote, putOnDisk } from '../hyperv/note.ts';
 import { noteUntilNow, speedKey } from '../kernel/activity-log.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
 import type { World } from '../kernel/world.ts';
-import type { FaultRule } from './fault-rule.ts';
+import { refuseFault, type FaultRule } from './fault-rule.ts';
 import { checkGuestRuns } from './vm-checks.ts';
-import type { Refusal, RefusalCode } from '../../domain/refusals.ts';
+import type { Refusal } from '../../domain/refusals.ts';
 import { OS_NAMES } from '../../domain/versions/cluster-os.ts';
 import { can, versionWith, type Capability } from '../../domain/versions/versions.ts';
 import { MAX_CHECKPOINTS } from '../../domain/versions/limits.ts';
@@ -58,13 +58,6 @@ export const hostSlow: FaultRule<'hostSlow'> = {
   heal: (ctx, { host }, cause) => setHostSpeed(ctx, host, cause),
 };
 
-const refuse = (because: RefusalCode, field: string, facts: Refusal['facts']): Refusal => ({
-  ok: false,
-  because,
-  field,
-  facts,
-});
-
 const checkHostHas = (
   world: ReadWorld,
   id: HostId,
@@ -79,7 +72,7 @@ const checkHostHas = (
     what,
     version: OS_NAMES[versionWith(capability)],
   };
-  return can(os, capability) ? null : refuse('needs-later-version', field, facts);
+  return can(os, capability) ? null : refuseFault('needs-later-version', field, facts);
 };
 
 /** The checkpoint that a backup leaves now. If there already is one, the new one has its time in the name. */
@@ -95,13 +88,13 @@ const checkCanHaveCheckpoint = (world: ReadWorld, id: VmId): Refusal | null => {
   const machine = world.vms[id];
   const { name: vm, checkpoints, fileWork, migration, move, backupWork, job } = machine;
   const through = passThroughLuns(machine).at(0);
-  if (through) return refuse('checkpoint-pass-through', 'fault.vm', { vm, lun: world.luns[through].name });
+  if (through) return refuseFault('checkpoint-pass-through', 'vm', { vm, lun: world.luns[through].name });
   if (checkpoints.length >= MAX_CHECKPOINTS)
-    return refuse('too-many-checkpoints', 'fault.vm', { vm, most: MAX_CHECKPOINTS });
+    return refuseFault('too-many-checkpoints', 'vm', { vm, most: MAX_CHECKPOINTS });
   const isTooSoon = checkpointNamed(machine, leftBehind(world, id).name);
   return !isTooSoon && (fileWork ?? migration ?? move ?? backupWork ?? job) === null
     ? null
-    : refuse('operation-pending', 'fault.vm', { group: vm, state: 'busy' });
+    : refuseFault('operation-pending', 'vm', { group: vm, state: 'busy' });
 };
 
 export const checkpointLeft: FaultRule<'checkpointLeft'> = {
@@ -117,7 +110,7 @@ export const liveMigrationRefused: FaultRule<'liveMigrationRefused'> = {
   check: (world, { host }) =>
     world.hosts[host].refusesLive === undefined
       ? checkHostHas(world, host, 'liveMigration', 'fault.host', 'Live migration')
-      : refuse('fault-already-active', 'fault.host', { subject: world.hosts[host].name }),
+      : refuseFault('fault-already-active', 'host', { subject: world.hosts[host].name }),
   inject: (ctx, { host, cause }) => {
     ctx.edit('hosts', host).refusesLive = cause;
   },
@@ -128,10 +121,10 @@ export const liveMigrationRefused: FaultRule<'liveMigrationRefused'> = {
 
 const checkCanBeEncrypted = (world: ReadWorld, id: VmId): Refusal | null => {
   const vm = world.vms[id];
-  if (keepsDataElsewhere(vm)) return refuse('data-is-elsewhere', 'fault.vm', { vm: vm.name });
+  if (keepsDataElsewhere(vm)) return refuseFault('data-is-elsewhere', 'vm', { vm: vm.name });
   return vm.phase.kind === 'running' && vm.phase.guest.kind === 'ready'
     ? null
-    : refuse('application-not-here', 'fault.vm', { vm: vm.name });
+    : refuseFault('application-not-here', 'vm', { vm: vm.name });
 };
 
 export const dataEncrypted: FaultRule<'dataEncrypted'> = {

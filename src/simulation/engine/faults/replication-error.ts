@@ -1,12 +1,12 @@
 import type { Refusal } from '../../domain/refusals.ts';
-import type { FaultRule } from './fault-rule.ts';
+import { refuseFault, type FaultRule } from './fault-rule.ts';
 import { PRIORITY } from '../kernel/priority.ts';
 
 /** R-1823: there is nothing to heal; the replication must be resumed. */
 export const replicationError: FaultRule<'replicationError'> = {
   check: (world, { vm: id }): Refusal | null => {
     const { name: vm, replica } = world.vms[id];
-    if (!replica) return { ok: false, because: 'vm-not-replicated', field: 'fault.vm', facts: { vm } };
+    if (!replica) return refuseFault('vm-not-replicated', 'vm', { vm });
     const facts = { vm, is: replica.state, needs: 'a replication that is sending its logs' };
     return replica.stage === 'replicating' && (replica.paused ?? replica.obstacle ?? replica.work) === null
       ? null

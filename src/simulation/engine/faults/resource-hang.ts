@@ -3,16 +3,13 @@ import type { VmId } from '../../domain/ids.ts';
 import { endResourceHang, hangAtNextCheck } from '../cluster/resources/deadlock.ts';
 import { noticeLater } from '../hyperv/health.ts';
 import type { ReadWorld } from '../kernel/context.ts';
-import type { FaultRule } from './fault-rule.ts';
+import { refuseFault, type FaultRule } from './fault-rule.ts';
 
 const checkOnline = (world: ReadWorld, id: VmId): Refusal | null => {
   const { resource, name } = world.vms[id];
-  if (resource === null)
-    return { ok: false, because: 'not-highly-available', field: 'fault.vm', facts: { vm: name } };
+  if (resource === null) return refuseFault('not-highly-available', 'vm', { vm: name });
   const { state } = world.resources[resource];
-  return state === 'Online'
-    ? null
-    : { ok: false, because: 'resource-not-online', field: 'fault.vm', facts: { resource: name, state } };
+  return state === 'Online' ? null : refuseFault('resource-not-online', 'vm', { resource: name, state });
 };
 
 /** F-30: lasts until the cluster ends the resource's monitor, or the resource leaves Online or is removed. */

@@ -4,7 +4,7 @@ import { controllerBack, controllerLost } from '../hardware/controllers.ts';
 import { isSiteDark } from '../hardware/site-power.ts';
 import { arrayChanged, lunChanged } from '../hardware/storage-changes.ts';
 import { endGuest } from '../hyperv/inside.ts';
-import type { FaultRule } from './fault-rule.ts';
+import { refuseFault, type FaultRule } from './fault-rule.ts';
 import { PRIORITY } from '../kernel/priority.ts';
 
 export const lunLost: FaultRule<'lunLost'> = {
@@ -35,9 +35,7 @@ export const arrayDown: FaultRule<'arrayDown'> = {
 export const diskFailure: FaultRule<'diskFailure'> = {
   check: (world, { array }) => {
     const { name, dataLost } = world.arrays[array];
-    return dataLost
-      ? { ok: false, because: 'array-answers-nobody', field: 'fault.array', facts: { array: name } }
-      : null;
+    return dataLost ? refuseFault('array-answers-nobody', 'array', { array: name }) : null;
   },
   inject: (ctx, { array, rebuildMs }, cause) => loseArrayDisk(ctx, array, rebuildMs, cause),
   heal: (ctx, { array }, cause) => endRebuild(ctx, array, cause),
@@ -46,9 +44,7 @@ export const diskFailure: FaultRule<'diskFailure'> = {
 export const secondDiskFailure: FaultRule<'secondDiskFailure'> = {
   check: (world, { array }) => {
     const { name, rebuildUntil } = world.arrays[array];
-    return rebuildUntil === null
-      ? { ok: false, because: 'array-not-rebuilding', field: 'fault.array', facts: { array: name } }
-      : null;
+    return rebuildUntil === null ? refuseFault('array-not-rebuilding', 'array', { array: name }) : null;
   },
   inject: (ctx, { array }, cause) => loseSecondDisk(ctx, array, cause),
   heal: (ctx, { array }, cause) => {
@@ -77,7 +73,7 @@ export const controllerFailover: FaultRule<'controllerFailover'> = {
   check: (world, { array, controller }) => {
     const { name, controllers } = world.arrays[array];
     return controllers === 1 && controller !== 'A'
-      ? { ok: false, because: 'one-controller', field: 'fault.controller', facts: { array: name } }
+      ? refuseFault('one-controller', 'controller', { array: name })
       : null;
   },
   inject: (ctx, { array, controller }, cause) => controllerLost(ctx, array, controller, cause),

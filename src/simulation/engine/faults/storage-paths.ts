@@ -4,7 +4,7 @@ import { MPIO_NAMES } from '../../domain/storage/mpio.ts';
 import type { HostId } from '../../domain/ids.ts';
 import { pathBack, pathLost, lunChanged } from '../hardware/storage-changes.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
-import type { FaultRule } from './fault-rule.ts';
+import { refuseFault, type FaultRule } from './fault-rule.ts';
 
 /** More paths than a host can have, so that losing this many leaves none. */
 const ALL_PATHS = 64;
@@ -25,12 +25,7 @@ export const storagePathLoss: FaultRule<'storagePathLoss'> = {
   check: (world, { host, path }) => {
     const { name, mpio } = world.hosts[host];
     return path === 'standby' && !hasStandby(world.hosts[host])
-      ? {
-          ok: false,
-          because: 'no-standby-path',
-          field: 'fault.path',
-          facts: { host: name, policy: MPIO_NAMES[mpio] },
-        }
+      ? refuseFault('no-standby-path', 'path', { host: name, policy: MPIO_NAMES[mpio] })
       : null;
   },
   again: (world, { host }) => pathsOf(world.hosts[host]).up > 0,

@@ -3,10 +3,11 @@ import type { VmId } from '../../domain/ids.ts';
 import type { Refusal } from '../../domain/refusals.ts';
 import { isActive, vmStatus } from '../../domain/machines/vm-status.ts';
 import type { ReadWorld } from '../kernel/context.ts';
+import { refuseFault } from './fault-rule.ts';
 
 const notUp = (world: ReadWorld, id: VmId): Refusal => {
   const { name, phase } = world.vms[id];
-  return { ok: false, because: 'vm-not-up', field: 'fault.vm', facts: { vm: name, state: vmStatus(phase) } };
+  return refuseFault('vm-not-up', 'vm', { vm: name, state: vmStatus(phase) });
 };
 
 /** Refuses unless the virtual machine has a worker process. */
@@ -17,9 +18,7 @@ export const checkHasProcess = (world: ReadWorld, id: VmId): Refusal | null =>
 export const checkGuestRuns = (world: ReadWorld, id: VmId): Refusal | null => {
   const { phase, name } = world.vms[id];
   if (phase.kind !== 'running') return notUp(world, id);
-  return phase.guest.kind === 'hung'
-    ? { ok: false, because: 'guest-hangs', field: 'fault.vm', facts: { vm: name } }
-    : null;
+  return phase.guest.kind === 'hung' ? refuseFault('guest-hangs', 'vm', { vm: name }) : null;
 };
 
 /** Like `checkGuestRuns`, but the guest must also be ready to be shut down from inside. */
@@ -29,7 +28,5 @@ export const checkGuestAnswers = (world: ReadWorld, id: VmId): Refusal | null =>
   if (wrong !== null || phase.kind !== 'running') return wrong;
   const busy = { booting: 'booting', shuttingDown: 'shutting down' } as Record<string, string | undefined>;
   const state = busy[phase.guest.kind];
-  return state === undefined
-    ? null
-    : { ok: false, because: 'guest-not-ready', field: 'fault.vm', facts: { vm: name, state } };
+  return state === undefined ? null : refuseFault('guest-not-ready', 'vm', { vm: name, state });
 };

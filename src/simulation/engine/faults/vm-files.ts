@@ -3,7 +3,7 @@ import type { VmId } from '../../domain/ids.ts';
 import { vmStatus } from '../../domain/machines/vm-status.ts';
 import { checkConfiguration } from '../cluster/resources/configuration-health.ts';
 import type { Ctx } from '../kernel/context.ts';
-import type { FaultRule } from './fault-rule.ts';
+import { refuseFault, type FaultRule } from './fault-rule.ts';
 
 const configurationOf = ({ world }: Ctx, vm: VmId) => {
   const { group } = world.vms[vm];
@@ -18,12 +18,7 @@ const configurationOf = ({ world }: Ctx, vm: VmId) => {
 export const vmConfigCorrupt: FaultRule<'vmConfigCorrupt'> = {
   check: (world, { vm }) =>
     world.vms[vm].group === null
-      ? {
-          ok: false,
-          because: 'not-highly-available',
-          field: 'fault.vm',
-          facts: { vm: world.vms[vm].name },
-        }
+      ? refuseFault('not-highly-available', 'vm', { vm: world.vms[vm].name })
       : null,
   inject: (ctx, { vm }, cause) => {
     const id = configurationOf(ctx, vm);
@@ -38,12 +33,7 @@ export const savedStateCorrupt: FaultRule<'savedStateCorrupt'> = {
     const { phase, name } = world.vms[vm];
     return phase.kind === 'saved'
       ? null
-      : {
-          ok: false,
-          because: 'no-saved-state',
-          field: 'fault.vm',
-          facts: { vm: name, state: vmStatus(phase) },
-        };
+      : refuseFault('no-saved-state', 'vm', { vm: name, state: vmStatus(phase) });
   },
   inject: () => {},
   heal: () => {},

@@ -5,14 +5,14 @@ import type { Ctx, ReadWorld } from '../kernel/context.ts';
 import { witnessLun } from '../cluster/quorum/witness-reach.ts';
 import { lunChanged } from '../hardware/storage-changes.ts';
 import { updateShareState } from '../hardware/witness-share.ts';
-import type { FaultRule } from './fault-rule.ts';
+import { refuseFault, type FaultRule } from './fault-rule.ts';
 
-const none = (world: ReadWorld, id: ClusterId, what: string): Refusal => ({
-  ok: false,
-  because: 'no-witness',
-  field: 'fault.cluster',
-  facts: { cluster: world.clusters[id].name, model: MODEL_NAMES[world.clusters[id].quorumModel], what },
-});
+const none = (world: ReadWorld, id: ClusterId, what: string): Refusal =>
+  refuseFault('no-witness', 'cluster', {
+    cluster: world.clusters[id].name,
+    model: MODEL_NAMES[world.clusters[id].quorumModel],
+    what,
+  });
 
 /** F-14: the file server of the witness share is unavailable to every node. */
 export const witnessShareDown: FaultRule<'witnessShareDown'> = {

@@ -1,4 +1,5 @@
 /** All commands. Each action is checked against the rules, and accepted or refused immediately (rule R-05). */
+import { withGate } from '../checks/gates.ts';
 import { checkFault, applyFault, heal } from '../faults/inject-and-heal.ts';
 import { configureGroup, configureResource } from '../manage/clusters/configure.ts';
 import { addNode } from '../manage/clusters/add-node.ts';
@@ -41,11 +42,11 @@ import { vmActions } from '../manage/machines/virtual-machines.ts';
 import { provisioningActions } from '../manage/provisioning/actions.ts';
 import { placementActions } from '../manage/placement/settings.ts';
 import { configureRoles } from '../manage/roles/settings.ts';
-import { withEsxGate } from '../manage/vmware/gate.ts';
+import { checkEsxGate } from '../manage/vmware/gate.ts';
 import { orVmotion, vmwareActions } from '../manage/vmware/actions.ts';
 import { withPoolGate } from '../manage/pools/gate.ts';
 import { poolActions } from '../manage/pools/actions.ts';
-import { withReplicaGate } from '../manage/replica/gate.ts';
+import { checkReplicaGate } from '../manage/replica/gate.ts';
 import { replicaActions } from '../manage/replica/actions.ts';
 import { upgradeHost } from '../manage/upgrades/upgrade-host.ts';
 import { upgradeCluster } from '../manage/upgrades/upgrade-cluster.ts';
@@ -53,7 +54,7 @@ import { updateFunctionalLevel, updateStoragePool } from '../manage/upgrades/fun
 import { setRunbook } from '../business/runbook.ts';
 import { storeActions } from '../manage/backup/store-actions.ts';
 import { recoveryActions } from '../manage/recovery/rules.ts';
-import { withDisasterGate } from '../manage/recovery/gate.ts';
+import { checkDisasterGate } from '../manage/recovery/gate.ts';
 import { strike } from '../manage/recovery/record.ts';
 import { disastersIn, type ReadFault } from '../hardware/disasters.ts';
 import { isDisaster } from '../../domain/faults/disaster-faults.ts';
@@ -155,4 +156,7 @@ const rules: CommandRules = {
   cancelJob,
 };
 
-export const commandRules = withDisasterGate(withEsxGate(withPoolGate(withReplicaGate(rules))));
+export const commandRules = withGate(
+  checkDisasterGate,
+  withGate(checkEsxGate, withPoolGate(withGate(checkReplicaGate, rules))),
+);

@@ -17,16 +17,13 @@ import {
 import { writeDatabase } from '../../cluster/quorum/database.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import type { PreviousProperties } from '../../kernel/world.ts';
-import { checkInOrder, refuse, type CheckResult } from '../../checks/command-rule.ts';
+import { checkInOrder, checkRange, type CheckResult } from '../../checks/command-rule.ts';
 import { checkVersionHas } from '../../checks/version-has.ts';
 
-const checkRange = (field: string, what: string, value: unknown): CheckResult => {
-  if (!Object.hasOwn(RESILIENCY_RANGES, field) || typeof value !== 'number') return null;
-  const [least, most] = RESILIENCY_RANGES[field as keyof typeof RESILIENCY_RANGES];
-  return Number.isInteger(value) && value >= least && value <= most
-    ? null
-    : refuse('amount-out-of-range', field, { what, value, least, most });
-};
+const checkSetting = (field: string, what: string, value: unknown): CheckResult =>
+  Object.hasOwn(RESILIENCY_RANGES, field) && typeof value === 'number'
+    ? checkRange(field, what, value, RESILIENCY_RANGES[field as keyof typeof RESILIENCY_RANGES])
+    : null;
 
 const check = (
   world: ReadWorld,
@@ -39,7 +36,7 @@ const check = (
       const { property } = settings[field];
       return (
         checkVersionHas(world.clusters[cluster], 'isolation', field, property) ??
-        checkRange(field, property, value)
+        checkSetting(field, property, value)
       );
     }),
   );

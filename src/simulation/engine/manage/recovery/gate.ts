@@ -1,14 +1,12 @@
-/** Wraps the rules of other actions to refuse what a disaster has made impossible (R-2103 to R-2107). */
+/** The gate that refuses what a disaster has made impossible (R-2103 to R-2107). */
 import { namingFields, type ActionName } from '../../../domain/actions.ts';
-import { refuse, type CheckResult, type CommandRule, type CommandRules } from '../../checks/command-rule.ts';
+import { refuse, type CheckResult } from '../../checks/command-rule.ts';
+import { among, type Fields } from '../../checks/gates.ts';
 import { vmsOf } from '../../cluster/resources/resource.ts';
 import { recordIn } from '../../hardware/esx-object.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import type { Machine } from '../moving/route.ts';
 import { checkContained } from './directory.ts';
-
-type Fields = Readonly<Record<string, unknown>>;
-const among = (...names: ActionName[]): ReadonlySet<ActionName> => new Set(names);
 
 const AFTER_CONTAINMENT = among(
   'restoreVm',
@@ -59,15 +57,3 @@ export const checkDisasterGate = (world: ReadWorld, name: ActionName, args: Fiel
     ? checkContained(world, namingFields(name)[0][0])
     : checkHost(world, name, args.host);
 };
-
-export const withDisasterGate = (rules: CommandRules): CommandRules => ({
-  ...rules,
-  ...Object.fromEntries(
-    (Object.keys(rules) as ActionName[]).map((name) => {
-      const rule = rules[name] as CommandRule<ActionName>;
-      const gated: CommandRule<ActionName> = (ctx, args) =>
-        checkDisasterGate(ctx.world, name, args) ?? rule(ctx, args);
-      return [name, gated];
-    }),
-  ),
-});

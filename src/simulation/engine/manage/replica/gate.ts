@@ -1,13 +1,11 @@
-/**
- * Wraps every other action's rule to refuse what a replica, its test or its lock does not allow (R-1802, R-1811,
- * R-1812).
- */
+/** The gate that refuses what a replica, its test or its lock does not allow (R-1802, R-1811, R-1812). */
 import { namingFields, type ActionName } from '../../../domain/actions.ts';
 import { isNoteAction } from '../../../domain/actions/notes.ts';
 import { REPLICA_ACTIONS } from '../../../domain/replica/action-rows.ts';
 import { isDetached, isLocked } from '../../../domain/replica/replica.ts';
 import { listed } from '../../../domain/text/listed.ts';
-import { refuse, type CheckResult, type CommandRule, type CommandRules } from '../../checks/command-rule.ts';
+import { refuse, type CheckResult } from '../../checks/command-rule.ts';
+import { among, type Fields } from '../../checks/gates.ts';
 import { vmsOf } from '../../cluster/resources/resource.ts';
 import { recordIn } from '../../hardware/esx-object.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
@@ -15,9 +13,6 @@ import { readAll } from '../../kernel/small-tables.ts';
 import { refusalDetailsOf, checkReplicaCommand } from './checks.ts';
 import { isSameServer } from './enable.ts';
 import { isReplicated, type Machine } from './ends.ts';
-
-type Fields = Readonly<Record<string, unknown>>;
-const among = (...names: ActionName[]): ReadonlySet<ActionName> => new Set(names);
 
 const POWER = [
   'shutDownVm',
@@ -89,15 +84,3 @@ export const checkReplicaGate = (world: ReadWorld, name: ActionName, args: Field
   }
   return null;
 };
-
-export const withReplicaGate = (rules: CommandRules): CommandRules => ({
-  ...rules,
-  ...Object.fromEntries(
-    (Object.keys(rules) as ActionName[]).map((name) => {
-      const rule = rules[name] as CommandRule<ActionName>;
-      const gated: CommandRule<ActionName> = (ctx, args) =>
-        checkReplicaGate(ctx.world, name, args) ?? rule(ctx, args);
-      return [name, gated];
-    }),
-  ),
-});

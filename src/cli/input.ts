@@ -1,4 +1,5 @@
 /** The files that a command line names, and the error for input that cannot be used. */
+import { messageOf } from '../lib/message-of.ts';
 import { readJsonFile } from '../simulation/scenario/json-file.ts';
 import type { ScenarioProblem } from '../simulation/scenario/problems.ts';
 import { applySetting } from './overrides.ts';
@@ -23,13 +24,11 @@ export class BadInput extends Error {
   }
 }
 
-const reason = (error: unknown): string => (error instanceof Error ? error.message : String(error));
-
 export const readInputBytes = (file: string, environment: CliEnvironment): Uint8Array => {
   try {
     return environment.read(file);
   } catch (error) {
-    throw new BadInput(`${file} cannot be read: ${reason(error)}`);
+    throw new BadInput(`${file} cannot be read: ${messageOf(error)}`);
   }
 };
 
@@ -45,7 +44,7 @@ export const prepareState = (file: string, environment: CliEnvironment): void =>
   try {
     environment.write(file, '');
   } catch (error) {
-    throw new BadInput(`--state ${file} cannot be written: ${reason(error)}`);
+    throw new BadInput(`--state ${file} cannot be written: ${messageOf(error)}`);
   }
 };
 

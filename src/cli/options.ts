@@ -1,5 +1,6 @@
 /** The options of the headless runner, and which of them each command rejects. */
 import { parseArgs } from 'node:util';
+import { messageOf } from '../lib/message-of.ts';
 import type { Command } from './arguments.ts';
 
 const OPTIONS = {
@@ -25,7 +26,7 @@ export const parseOptions = (args: readonly string[]) => {
   try {
     return parseArgs({ args: [...args], options: OPTIONS, allowPositionals: true });
   } catch (error) {
-    return error instanceof Error ? error.message : String(error);
+    return messageOf(error);
   }
 };
 

@@ -2,6 +2,7 @@
 import { useEffect, useState } from 'react';
 import { loadAdvice } from '../../lib/browser/load-advice.ts';
 import { formatQuantity } from '../../lib/format/format.ts';
+import { messageOf } from '../../lib/message-of.ts';
 import type { ScenarioProblem } from '../../simulation/scenario/problems.ts';
 import { Button } from '../ui/controls/button.tsx';
 import { Dialog } from '../ui/layout/dialog.tsx';
@@ -21,7 +22,7 @@ const notRead = (error: unknown): Unread => ({
   problems: [
     {
       field: '',
-      reason: `Reading failed: ${error instanceof Error ? error.message : String(error)}`,
+      reason: `Reading failed: ${messageOf(error)}`,
       next: loadAdvice(),
     },
   ],

@@ -1,5 +1,6 @@
 /** Lists the datacenters stored in this browser, and marks the open one. */
 import { useEffect, useState } from 'react';
+import { messageOf } from '../../lib/message-of.ts';
 import { useReplacement } from '../api-hooks/commands.ts';
 import { Button } from '../ui/controls/button.tsx';
 import { StatusBadge } from '../ui/controls/status-badge.tsx';
@@ -11,8 +12,6 @@ type Props = { mine: MyDatacenters; onOpened: () => void };
 const STAYS_OPEN = 'Delete removes only this entry. The datacenter stays open with its history.';
 
 const UNOPENED = 'Did not open as stored';
-
-const reason = (error: unknown) => (error instanceof Error ? error.message : String(error));
 
 /** Formats a date as `Dec 21, 2026, 20:59`, in the user's time zone. */
 const dateText = (keptAt: string): string =>
@@ -29,13 +28,13 @@ export function SavedList({ mine, onOpened }: Props) {
   const [naming, setNaming] = useState<number | null>(null);
   const [deleting, setDeleting] = useState<number | null>(null);
   const opening = useReplacement((id: number) => mine.openKept(id));
-  const reload = () => mine.listOwn().then(setAll, (error: unknown) => setProblem(reason(error)));
-  useEffect(() => void mine.listOwn().then(setAll, (error: unknown) => setProblem(reason(error))), [mine]);
+  const reload = () => mine.listOwn().then(setAll, (error: unknown) => setProblem(messageOf(error)));
+  useEffect(() => void mine.listOwn().then(setAll, (error: unknown) => setProblem(messageOf(error))), [mine]);
 
   /** Waits for an action, shows its error if it fails, and updates the list. */
   const act = async (what: Promise<unknown>) => {
     setProblem(null);
-    await what.catch((error: unknown) => setProblem(reason(error)));
+    await what.catch((error: unknown) => setProblem(messageOf(error)));
     await reload();
   };
   const open = async (id: number) => {

@@ -1,4 +1,5 @@
 /** Answers queries. A long query runs in slices, between which the simulation runs and other requests come in. */
+import { messageOf } from '../../lib/message-of.ts';
 import type { Sliced } from '../../lib/slices.ts';
 import type { PlaybackState } from '../protocol/frames.ts';
 import { gestureIn } from '../protocol/gesture.ts';
@@ -60,7 +61,7 @@ export const answerQuery = async (
     const hash = await inSlices(clock, parts.stateHash(engine.world));
     return { ok: true, value: { datacenter, at, hash, transport, commands } };
   } catch (cause) {
-    return no('crashed', cause instanceof Error ? cause.message : String(cause));
+    return no('crashed', messageOf(cause));
   }
 };
 

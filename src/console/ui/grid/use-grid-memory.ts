@@ -1,4 +1,5 @@
 import { useMemo, useRef, useState, type RefObject } from 'react';
+import { isRecord } from '../../../lib/is-record.ts';
 import type { Action } from '../menus/action.ts';
 import { useIsColumn } from '../layout/column.ts';
 import type { GridColumn, GridList, GridSizing, GridSort } from './grid-types.ts';
@@ -117,20 +118,17 @@ const shortened = (actions: Action[]): Action[] =>
 const isIds = (value: unknown): boolean =>
   Array.isArray(value) && value.every((id) => typeof id === 'string');
 
-const isObject = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
 const isSort = (value: unknown): boolean =>
   value === null ||
-  (isObject(value) && typeof value.column === 'string' && typeof value.descending === 'boolean');
+  (isRecord(value) && typeof value.column === 'string' && typeof value.descending === 'boolean');
 
 function isSavedLayout(value: unknown): value is SavedLayout {
   return (
-    isObject(value) &&
+    isRecord(value) &&
     isIds(value.hidden) &&
     isIds(value.pinned ?? []) &&
     isSort(value.sort) &&
-    isObject(value.sizing) &&
+    isRecord(value.sizing) &&
     Object.values(value.sizing).every((width) => typeof width === 'number' && Number.isFinite(width)) &&
     (value.groupBy === null || typeof value.groupBy === 'string')
   );

@@ -1,13 +1,14 @@
 /** Parts that have their own chunks, which are imported when they are first shown. */
 import { lazy, useState, useSyncExternalStore, type ComponentType, type FC } from 'react';
 import { createStore } from 'zustand/vanilla';
+import { messageOf } from '../../../lib/message-of.ts';
 
 /** A part could not be loaded. Unlike other errors of a part, it may be resolved by calling `load` again. */
 export class NotLoaded extends Error {
   readonly load: () => Promise<unknown>;
 
   constructor(cause: unknown, load: () => Promise<unknown>) {
-    super(cause instanceof Error ? cause.message : String(cause), { cause });
+    super(messageOf(cause), { cause });
     this.name = 'NotLoaded';
     this.load = load;
   }

@@ -2,6 +2,7 @@
  * Checks the arguments of a saved action against its table of fields, because a missing or wrong one would stop the
  * simulation. Limits are left to the engine, which refuses values out of range; earlier versions had other limits.
  */
+import { isRecord } from '../../../lib/is-record.ts';
 import { argumentsOf, isAction } from '../actions.ts';
 import {
   FAULT_CATALOGUE,
@@ -41,9 +42,6 @@ const asField = (field: FaultField): ActionField => {
   return field.many ? list(one, ANY) : one;
 };
 
-const isObject = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
 const firstOf = <T>(parts: Iterable<T>, placeOf: (part: T) => MismatchPath): MismatchPath => {
   for (const part of parts) {
     const place = placeOf(part);
@@ -57,12 +55,12 @@ const below = (step: string, place: MismatchPath): MismatchPath => (place === nu
 const unless = (fits: boolean): MismatchPath => (fits ? null : '');
 
 const inFields = (fields: ActionFields, value: unknown): MismatchPath =>
-  isObject(value)
+  isRecord(value)
     ? firstOf(Object.entries(fields), ([key, field]) => below(`.${key}`, inField(field, value[key])))
     : '';
 
 const inFault = (value: unknown): MismatchPath => {
-  if (!isObject(value)) return '';
+  if (!isRecord(value)) return '';
   if (typeof value.kind !== 'string' || !Object.hasOwn(FAULT_CATALOGUE, value.kind)) return '.kind';
   const fields = faultFields(value.kind as FaultKind).map(([key, field]) => [key, asField(field)] as const);
   return inFields(Object.fromEntries(fields), value);

@@ -1,4 +1,5 @@
 /** Writes into a file the settings that differ between two readings. Whatever is equal in both stays as it was written. */
+import { isRecord } from '../../../lib/is-record.ts';
 import type { Scenario, ScenarioHost } from '../../domain/scenario.ts';
 import { same } from '../../../lib/same.ts';
 import type { Settings } from './read/settings.ts';
@@ -8,15 +9,12 @@ import type { FlatLun } from './read/storage.ts';
 type Plain = Record<string, unknown>;
 type Reading = Pick<Settings, 'general' | 'lists'>;
 
-const isPlain = (value: unknown): value is Plain =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
 /** Returns a deep copy without undefined fields, so that the file shares nothing with the world. */
 const cleaned = <T>(value: T): T => (value === undefined ? value : (JSON.parse(JSON.stringify(value)) as T));
 
 const merged = (written: unknown, before: unknown, now: unknown): unknown => {
   if (same(before, now)) return written;
-  if (!isPlain(written) || !isPlain(before) || !isPlain(now)) return cleaned(now);
+  if (!isRecord(written) || !isRecord(before) || !isRecord(now)) return cleaned(now);
   const result = { ...written };
   for (const key of new Set([...Object.keys(before), ...Object.keys(now)])) {
     result[key] = merged(written[key], before[key], now[key]);
@@ -27,7 +25,7 @@ const merged = (written: unknown, before: unknown, now: unknown): unknown => {
 
 /** Writes every setting, also those that have not changed. */
 const spelledOut = (written: unknown, now: unknown): unknown => {
-  if (!isPlain(written) || !isPlain(now)) return cleaned(now);
+  if (!isRecord(written) || !isRecord(now)) return cleaned(now);
   const settings = Object.keys(now).map((key) => [key, spelledOut(written[key], now[key])]);
   return cleaned({ ...written, ...Object.fromEntries(settings) } as Plain);
 };

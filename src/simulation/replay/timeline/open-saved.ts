@@ -1,4 +1,5 @@
 /** Opens the history in a saved file or a link, and reports any inconsistencies. */
+import { messageOf } from '../../../lib/message-of.ts';
 import { counted } from '../../domain/text/listed.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { Engine } from '../../engine/wiring/core.ts';
@@ -47,7 +48,7 @@ const played = (parts: TimelineParts, scenario: Scenario, { actions, at }: Saved
     createPlayer(engine, actions.map(stepOf)).runUntil(at);
     return { engine, accepted, error: null };
   } catch (cause) {
-    const message = cause instanceof Error ? cause.message : String(cause);
+    const message = messageOf(cause);
     return { engine, accepted, error: { message, at: engine.world.now } };
   }
 };

@@ -1,3 +1,5 @@
+import { isRecord } from '../../../lib/is-record.ts';
+
 /**
  * Checks whether a value has the shape of a stored type, as described in `engine/stored/shape.json`. Content of files
  * is checked before the engine uses it, because a missing field or a wrong type would stop the simulation later.
@@ -42,9 +44,6 @@ const fieldsOf = (type: Type, variant: string): Map<string, Field> => {
   type.variants.set(variant, fields);
   return fields;
 };
-
-const isObject = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 const LITERAL = /^(?:'([^']*)'|(-?\d+)|(true|false|null))$/;
 const IDS = /^`(\w+):\$\{number\}`$/;
@@ -119,7 +118,7 @@ export const createShapeCheck = (shape: Shape): ShapeCheck => {
     if (type.element !== null) return inList(value, (one) => inType(type.element!, one));
     if (type.variants.size === 0) return type.words === null ? null : inWords(type.words, value);
     if (value === null && type.words?.split(' | ').includes('null')) return null;
-    if (!isObject(value)) return '';
+    if (!isRecord(value)) return '';
     const others = type.words === null || type.words === 'null' ? null : inWords(type.words, value);
     return others ?? inVariants(type, value);
   };

@@ -4,14 +4,12 @@
  * never changed.
  */
 import { z } from 'zod';
+import { isRecord } from '../../../lib/is-record.ts';
 
 /** Returns its argument itself if there is nothing to change. */
 type Respell = (value: unknown) => unknown;
 
 const same: Respell = (value) => value;
-
-const isRecord = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 const folded = (value: unknown): string => String(value).trim().toLowerCase();
 

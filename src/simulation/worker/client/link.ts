@@ -1,4 +1,5 @@
 /** Connects a window to the simulation worker: sends typed requests, and receives frames and status messages. */
+import { messageOf } from '../../../lib/message-of.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { Args, CommandName, Reply } from '../../protocol/commands.ts';
 import type { Frame, PlaybackCommand, PlaybackReply, View } from '../../protocol/frames.ts';
@@ -68,8 +69,6 @@ const GONE: LinkError = {
 /** After this time, a worker or a first datacenter that did not load is requested again. */
 const RETRY_MS = 3_000;
 
-const reason = (cause: unknown) => (cause instanceof Error ? cause.message : String(cause));
-
 export const connectLink = ({ openFirst, openCarried, acted }: LinkOptions, page: LinkEnvironment): Link => {
   const frameListeners = new Set<(frame: Frame) => void>();
   const statusListeners = new Set<(status: LinkStatus) => void>();
@@ -134,7 +133,7 @@ export const connectLink = ({ openFirst, openCarried, acted }: LinkOptions, page
       const reply = await openAsFirst(await openFirst(), null);
       if (!reply.ok) stopped(reply.message);
     } catch (cause) {
-      stopped(`The first datacenter could not be loaded: ${reason(cause)}`);
+      stopped(`The first datacenter could not be loaded: ${messageOf(cause)}`);
       page.after(() => void hello(), RETRY_MS);
     }
   };

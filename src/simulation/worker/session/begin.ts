@@ -1,3 +1,4 @@
+import { messageOf } from '../../../lib/message-of.ts';
 import type { SimMs } from '../../domain/units.ts';
 import type { Engine } from '../../engine/wiring/core.ts';
 import type { RunRecord, StoredEntry } from '../../replay/timeline/timeline.ts';
@@ -58,14 +59,13 @@ export const loadAndResume = async (parts: EngineParts, stored: Stored, build: s
     isMissing = false;
     return await resume(parts, stored, build);
   } catch (error) {
-    const why = error instanceof Error ? error.message : String(error);
     return {
       kind: 'failed',
       isMissing,
       record: stored.record,
       entries: [...stored.entries],
       at: stored.mark?.at ?? 0,
-      message: `The stored datacenter could not be opened: ${why} Reload the page.`,
+      message: `The stored datacenter could not be opened: ${messageOf(error)} Reload the page.`,
     };
   }
 };

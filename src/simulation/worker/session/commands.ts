@@ -1,11 +1,12 @@
 /** Runs the user's actions and recovery plans on the open datacenter. */
+import { messageOf } from '../../../lib/message-of.ts';
 import { isStored, type RecoveryStep } from '../../domain/outages/recovery-plan.ts';
 import type { CommandName, JournalEntry, Reply } from '../../protocol/commands.ts';
 import { gestureIn } from '../../protocol/gesture.ts';
 import type { CommandMessage, LinkError } from '../../protocol/messages.ts';
 import type { GestureStart } from '../../replay/timeline/timeline.ts';
 import { appendAction, setRecord } from './changes.ts';
-import { linkError, messageOf, type SessionContext } from './context.ts';
+import { linkError, type SessionContext } from './context.ts';
 
 /** Limits the length of the journal. No user starts this many actions; only a script can. */
 const MAX_COMMANDS = 50_000;

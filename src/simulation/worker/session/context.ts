@@ -46,5 +46,3 @@ export const linkError = (code: LinkError['error'], message: string): LinkError 
   error: code,
   message,
 });
-
-export const messageOf = (cause: unknown): string => (cause instanceof Error ? cause.message : String(cause));

@@ -1,4 +1,5 @@
 /** Opens a new or saved datacenter in place of the open one. */
+import { messageOf } from '../../../lib/message-of.ts';
 import { usesReplica } from '../../domain/replica/replica.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { can } from '../../domain/versions/versions.ts';
@@ -9,7 +10,7 @@ import { adopt } from './adopt.ts';
 import { initialRun, type Running } from './begin.ts';
 import { drills, loadDrillsFor } from './drills.ts';
 import { fullRecordOf } from './changes.ts';
-import { linkError, messageOf, type SessionContext } from './context.ts';
+import { linkError, type SessionContext } from './context.ts';
 import { rescueStored } from './load.ts';
 import { hasScript } from './script.ts';
 import { timedActionIndexIn } from '../../replay/timeline/timed-action-key.ts';

@@ -1,4 +1,5 @@
 /** What the parts of time travel share: the worker around them, and the way in which they refuse a request. */
+import { messageOf } from '../../../lib/message-of.ts';
 import type { PlaybackCommand, PlaybackReply } from '../../protocol/frames.ts';
 import type { LinkError } from '../../protocol/messages.ts';
 import type { Clock, EngineParts } from '../environment.ts';
@@ -43,11 +44,10 @@ export const resultOrError = async <T>(act: () => Promise<T>): Promise<Result<T>
     return { ok: true, value: await act() };
   } catch (cause) {
     if (cause instanceof Refused) return cause.reply;
-    const why = cause instanceof Error ? cause.message : String(cause);
     return {
       ok: false,
       error: 'crashed',
-      message: `The history could not be replayed: ${why}`,
+      message: `The history could not be replayed: ${messageOf(cause)}`,
       next: 'Choose another time.',
     };
   }

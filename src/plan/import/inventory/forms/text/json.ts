@@ -1,4 +1,5 @@
 /** Reads what ConvertTo-Json and the collector write: one object, a list of them, or an object of such lists. */
+import { isRecord } from '../../../../../lib/is-record.ts';
 import {
   cleanCell,
   shortenedCell,
@@ -11,9 +12,6 @@ import { tablesOfObjects } from './objects.ts';
 const COLLECTOR_FORMAT = 'failover-lab-inventory/1';
 
 type JsonObject = Record<string, unknown>;
-
-const isObject = (value: unknown): value is JsonObject =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /**
  * The properties that represent a nested object. Remoting wraps a state in `Value` or `value`, as PowerShell 5.1 does
@@ -30,14 +28,14 @@ const cellOf = (value: unknown, depth = 3): Cell => {
   if (typeof value === 'string' || typeof value === 'boolean') return cleanCell(String(value));
   if (depth === 0) return '';
   if (Array.isArray(value)) return value.map((item) => cellOf(item, depth - 1)).join(', ');
-  return isObject(value) ? cellOf(value[REPRESENTING_KEYS.find((key) => value[key]) ?? ''], depth - 1) : '';
+  return isRecord(value) ? cellOf(value[REPRESENTING_KEYS.find((key) => value[key]) ?? ''], depth - 1) : '';
 };
 
 const OF_A_RECORD = /^((vm|server|host) ?)?name$|^(vm|quorumresource|clusterobject)$/i;
 
 const hasSections = (value: JsonObject): boolean =>
   !Object.keys(value).some((key) => OF_A_RECORD.test(key)) &&
-  Object.values(value).some((it) => isObject(it) || (Array.isArray(it) && it.some(isObject)));
+  Object.values(value).some((it) => isRecord(it) || (Array.isArray(it) && it.some(isRecord)));
 
 const checkFormat = ({ format }: JsonObject): void => {
   if (typeof format !== 'string' || !format.startsWith('failover-lab') || format === COLLECTOR_FORMAT) return;
@@ -57,7 +55,7 @@ const checkFormat = ({ format }: JsonObject): void => {
 const SECTION_DEPTH = 3;
 
 const tablesIn = (value: unknown, name: string, depth: number): Table[] => {
-  const objects = [value].flat(2).filter(isObject);
+  const objects = [value].flat(2).filter(isRecord);
   if (objects.length === 1) checkFormat(objects[0]);
   if (objects.length === 1 && depth < SECTION_DEPTH && hasSections(objects[0]))
     return Object.entries(objects[0]).flatMap(([key, it]) => tablesIn(it, shortenedCell(key), depth + 1));
@@ -111,12 +109,12 @@ export const readJson = (text: string, firstLine: number): Tables & { isCollecto
     values.push(parsed(text, start, at, firstLine));
   }
   // Consecutive objects form one list, as in a file with one object per line.
-  const isLoose = (value: unknown) => isObject(value) && !hasSections(value);
+  const isLoose = (value: unknown) => isRecord(value) && !hasSections(value);
   const lists = [values.filter(isLoose), ...values.filter((value) => !isLoose(value))];
   checkTableCount(lists);
   return {
     tables: lists.flatMap((list) => tablesIn(list, '', 0)),
     stray,
-    isCollector: values.some((value) => isObject(value) && value.format === COLLECTOR_FORMAT),
+    isCollector: values.some((value) => isRecord(value) && value.format === COLLECTOR_FORMAT),
   };
 };

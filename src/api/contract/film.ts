@@ -4,10 +4,8 @@ import { PART_KINDS } from '../../simulation/domain/services/business-impact.ts'
 import { hostId, simMs, vmId } from './ids.ts';
 import { operation } from './operation.ts';
 import { RECOVERY_TAG } from './recovery-operations.ts';
-import { z } from './schema.ts';
+import { z, about } from './schema.ts';
 import { incidentEndingSchema } from './services.ts';
-
-const about = <S extends z.ZodType>(schema: S, description: string) => schema.meta({ description });
 
 const ways = z.object({
   vm: vmId,

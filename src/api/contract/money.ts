@@ -16,7 +16,7 @@ import { fieldSchemasOf } from './fields.ts';
 import { vmId } from './ids.ts';
 import { operation } from './operation.ts';
 import { queryNumber } from './query-number.ts';
-import { entitySchema, z } from './schema.ts';
+import { entitySchema, z, about } from './schema.ts';
 import type { PresentTargets } from '../../simulation/domain/targets/stored-targets.ts';
 
 export const COST_TAG = 'Cost';
@@ -25,7 +25,6 @@ const tag = COST_TAG;
 const figures = z.strictObject(fieldSchemasOf(MONEY_FIGURES));
 
 const amount = z.number();
-const about = <S extends z.ZodType>(schema: S, description: string) => schema.meta({ description });
 const workingHours = about(
   z.object({ from: z.string(), to: z.string(), days: z.array(z.enum(WEEKDAYS)) }).optional(),
   'Those of the company; left out: 08:30 to 17:30 on weekdays',

@@ -10,13 +10,12 @@ import { PROCESSOR_DOUBT } from './hardware.ts';
 import { clusterId, hostId, vmId } from './ids.ts';
 import { operation } from './operation.ts';
 import { queryNumber } from './query-number.ts';
-import { z } from './schema.ts';
+import { z, about } from './schema.ts';
 
 const tag = 'Hosts';
 
 const onCluster = z.strictObject({ cluster: clusterId });
 
-const about = <S extends z.ZodType>(schema: S, description: string) => schema.meta({ description });
 const moves = z.array(z.object({ vm: vmId, to: hostId }));
 const share = z.number();
 

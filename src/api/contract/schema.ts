@@ -7,6 +7,8 @@ z.config({ jitless: true });
 
 export { z };
 
+export const about = <S extends z.ZodType>(schema: S, description: string) => schema.meta({ description });
+
 /** A whole number in a range, including both ends. */
 export const whole = (min: number, max: number) => {
   const error = ({ input }: { input?: unknown }) => rangeText({ min, max, whole: true }, input);

@@ -16,10 +16,9 @@ import { fieldSchemasOf } from './fields.ts';
 import { anyId, arrayId, hostId, simMs, vmId } from './ids.ts';
 import { operation } from './operation.ts';
 import { queryNumber } from './query-number.ts';
-import { z } from './schema.ts';
+import { z, about } from './schema.ts';
 
 const tag = 'Services';
-const about = <S extends z.ZodType>(schema: S, description: string) => schema.meta({ description });
 
 const member = anyId as z.ZodType<MemberId, MemberId>;
 const outageDescription = z.object({

@@ -30,7 +30,7 @@ export const failureOf = async (connection: Connection, { error }: Job): Promise
   return eventText(items[0], (id) => names.get(id) ?? id);
 };
 
-const titleOf = ({ id, kind }: Job): string => `Job ${id.slice('job:'.length)} (${jobLabel(kind)})`;
+export const titleOf = ({ id, kind }: Job): string => `Job ${id.slice('job:'.length)} (${jobLabel(kind)})`;
 
 /** Returns the job once it is completed. `current` reads it in the present, even while the window shows the past. */
 export const waitForJob = async (

@@ -4,6 +4,7 @@ import type { ScriptAction } from '../../api/client/script-action.ts';
 import { hasJob, jobLabel } from '../../simulation/domain/actions/job-labels.ts';
 import { guidOf } from '../../simulation/domain/text/guid.ts';
 import { HOUR } from '../../simulation/domain/units.ts';
+import { titleOf } from '../connection/jobs.ts';
 import type { ApiRecord } from '../connection/records.ts';
 import { ShellError } from '../language/errors.ts';
 import { runVmmActions, jobObject, cmdletAction } from './change.ts';
@@ -12,9 +13,6 @@ import { isSameName, matchingNames, resolveRecord } from './inventory.ts';
 import { Step, jobStepObjects, Task, taskOf } from './objects/job.ts';
 
 const THE_JOB = { Job: { type: 'object', accepts: ['jobs'], ...FIRST } } as const;
-
-const titleOf = ({ id, kind }: ApiRecord<'jobs'>): string =>
-  `Job ${id.slice('job:'.length)} (${jobLabel(kind)})`;
 
 const cannotRestart = (job: ApiRecord<'jobs'>, why: string) =>
   new ShellError(`${titleOf(job)} cannot be restarted: ${why}.`, {

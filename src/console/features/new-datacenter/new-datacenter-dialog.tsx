@@ -1,6 +1,6 @@
 /** The first page of a new datacenter: four choices. It opens the result, or leads to Setup for the details. */
 import { useState } from 'react';
-import { witnessKind } from '../../../simulation/domain/clusters/quorum.ts';
+import { witnessKind, WITNESS_NAMES } from '../../../simulation/domain/clusters/quorum.ts';
 import { formWarningsOf } from '../../../simulation/domain/new-datacenter/advice.ts';
 import { newDatacenterFileOf } from '../../../simulation/domain/new-datacenter/file.ts';
 import { typicalMix } from '../../../simulation/domain/new-datacenter/mix.ts';
@@ -91,11 +91,10 @@ const ARRAYS = {
   flashIscsi: 'flash array',
   flashFibreChannel: 'flash array',
 };
-const WITNESSES = { disk: 'witness disk', share: 'file share witness', cloud: 'cloud witness' };
 
 /** Names the most important settings that the four choices have decided. */
 const summaryOf = ({ memoryGB, pool, storage, quorum, bare }: FormValues): string => {
   const witness = witnessKind(quorum);
   const disks = pool ? `${pool.drives} drives each` : ARRAYS[storage];
-  return `${memoryGB} GB per host, ${disks}, ${bare ? 'no cluster' : witness ? WITNESSES[witness] : 'no witness'}`;
+  return `${memoryGB} GB per host, ${disks}, ${bare ? 'no cluster' : witness ? WITNESS_NAMES[witness] : 'no witness'}`;
 };

@@ -49,7 +49,7 @@ type RowSource<K extends Kind, Row> = {
 
 type Rows<Id, Row> = { shared: unknown; rows: readonly Row[]; places: ReadonlyMap<Id, number> };
 
-const reuseIfEqual = <Row>(old: Row | undefined, row: Row): Row => (old && same(old, row) ? old : row);
+export const reuseIfEqual = <Row>(old: Row | undefined, row: Row): Row => (old && same(old, row) ? old : row);
 
 /**
  * Derives a row for each record of a table, in table order. The array and each row keep their identity while deeply

@@ -3,6 +3,7 @@
  * highly available virtual machine can restart, whichever nodes of the reserve fail and in whatever order it is placed
  * (Microsoft KB 3023928). The simple checks assume the worst of the whole cluster; the full ones try each set of nodes.
  */
+import { sum } from '../../../lib/format/numbers.ts';
 
 /** `vmsMB`: the host memory that each highly available virtual machine of the node takes. */
 export type CheckedNode = { availableMB: number; vmsMB: readonly number[] };
@@ -16,7 +17,6 @@ type Check = (nodes: readonly Summary[], reserve: number) => boolean;
 /** VMM skips the full checks when the number of nodes to the power of the reserve reaches this. */
 const MAX_SETS = 5_000;
 
-const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 const largestOn = (nodes: readonly Summary[]): number => Math.max(0, ...nodes.map((it) => it.largestMB));
 const slotsOf = ({ availableMB, count }: Summary, slotMB: number) => count + Math.floor(availableMB / slotMB);
 /** How much a node can take before the largest virtual machine no longer fits. */

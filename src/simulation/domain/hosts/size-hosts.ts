@@ -1,5 +1,5 @@
 /** Sizes hosts for machines, within the limits of memory and processors. Cost and the import both use it. */
-import { sumOf } from '../../../lib/format/numbers.ts';
+import { sumOf, maxOf } from '../../../lib/format/numbers.ts';
 import { MAX_BUSY_SHARE } from '../load/profiles.ts';
 import { distributeWorkloads } from '../business-figures/designs.ts';
 import { hardwareOffersFor } from '../new-datacenter/offers.ts';
@@ -26,8 +26,6 @@ const memoryOf = ({ ramMB }: MachineDemand): number => ramMB && vmMemoryMB(ramMB
 const loadOf = ({ processors }: MachineDemand): number => processors;
 const vcpusOf = ({ ramMB, vcpus }: MachineDemand): number => ramMB && vcpus;
 const threadsOf = (one: MachineDemand): number => threadsFor(vcpusOf(one));
-const maxOf = <T>(all: readonly T[], amount: (one: T) => number): number =>
-  all.reduce((max, one) => Math.max(max, amount(one)), 0);
 
 /** Divides machines among `count` hosts, balancing memory and processor load together. */
 export const divided = <M extends MachineDemand>(machines: readonly M[], count: number): M[][] => {

@@ -1,6 +1,6 @@
 /** Building blocks of actions: running checks in sequence, refusing, and accepting with a new job. */
 import { jobLabel, type JobKind } from '../../domain/actions/job-labels.ts';
-import type { HostId, Ids } from '../../domain/ids.ts';
+import { type ClusterId, type HostId, type Ids } from '../../domain/ids.ts';
 import type { Refusal, RefusalCode } from '../../domain/refusals.ts';
 import { lunOfVolume } from '../../domain/storage/lun-sharing.ts';
 import type { Args, CommandName, Reply } from '../../protocol/commands.ts';
@@ -40,6 +40,12 @@ export const checkRange = (
 
 export const checkKnownHost = (world: ReadWorld, host: HostId, field: string): CheckResult =>
   Object.hasOwn(world.hosts, host) ? null : refuse('unknown-host', field, { id: host });
+
+export const checkKnownCluster = (world: ReadWorld, cluster: ClusterId): CheckResult =>
+  Object.hasOwn(world.clusters, cluster) ? null : refuse('unknown-cluster', 'cluster', { id: cluster });
+
+export const checkAtField = (field: string, refusal: CheckResult): CheckResult =>
+  refusal && { ...refusal, field };
 
 const nameOf = (world: ReadWorld, { vm, group, guestCluster, host, cluster, lun }: JobSubject): string => {
   if (vm !== undefined) return world.vms[vm].name;

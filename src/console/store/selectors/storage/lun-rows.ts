@@ -1,9 +1,8 @@
 /** Keeps the rows of the Storage grid, one for each LUN, up to date from frame to frame. */
 import type { HostId, LunId, ResourceId } from '../../../../simulation/domain/ids.ts';
 import type { Host } from '../../../../simulation/domain/records/hardware.ts';
-import { same } from '../../../../lib/same.ts';
 import type { ChangedIds, DatacenterState, DatacenterStore, Tables } from '../../datacenter-store.ts';
-import { incrementalSelector } from '../../memo/incremental.ts';
+import { incrementalSelector, reuseIfEqual } from '../../memo/incremental.ts';
 import { useDerived } from '../rows.ts';
 import { lunRowOf, type LunLookups, type LunRow } from './lun-row.ts';
 import { storagePaths } from './storage-paths.ts';
@@ -48,8 +47,6 @@ const recomputeAll = (state: DatacenterState, before: Cache | undefined): Cache 
     hosts: new Map([...tables.hosts.values()].map((host) => [host.id, hostText(host)])),
   };
 };
-
-const reuseIfEqual = (old: LunRow | undefined, row: LunRow): LunRow => (old && same(old, row) ? old : row);
 
 /** Updates the rows after one frame. Returns null if more than a few rows may have changed. */
 const afterFrame = (state: DatacenterState, before: Cache, changed: ChangedIds): Cache | null => {

@@ -6,12 +6,12 @@ import { FACTS } from '../../../inventory-facts/model/catalog.ts';
 import { formatQuantity } from '../../../../lib/format/format.ts';
 import type { EvidenceTopic } from '../../../../simulation/domain/import/evidence.ts';
 import { HOST_RESERVE_MB, vmMemoryMB } from '../../../../simulation/domain/hosts/memory.ts';
-import { sumOf } from '../../../../lib/format/numbers.ts';
+import { sumOf, maxOf } from '../../../../lib/format/numbers.ts';
 import type { ReadFindingCode as ReadCode } from '../forms/findings.ts';
 import { PLAUSIBLE_MEMORY_MB } from '../forms/merge/checks.ts';
 import type { Inventory, InventoryFinding, InventoryNetwork } from '../inventory.ts';
 import type { ConversionContext } from './machines.ts';
-import { validNameOf, maxOf } from './notes.ts';
+import { validNameOf } from './notes.ts';
 import type { DatacenterPart } from './parts.ts';
 import { isRunning, type PlacedMachine } from './placement.ts';
 

@@ -1,4 +1,5 @@
 /** Converts a group's hosts to sizes that Hyper-V allows, or proposes hosts if the files list none. */
+import { maxOf } from '../../../../lib/format/numbers.ts';
 import type { FreeNames } from '../../../../simulation/domain/text/free-names.ts';
 import { FACTS } from '../../../inventory-facts/model/catalog.ts';
 import { HOST_RESERVE_MB } from '../../../../simulation/domain/hosts/memory.ts';
@@ -10,7 +11,7 @@ import { withoutDomain } from '../forms/merge/names.ts';
 import type { InventoryHost } from '../inventory.ts';
 import type { InventoryGroup } from './groups.ts';
 import { limiter, type ConvertedMachine } from './machines.ts';
-import { maxOf, type ConversionNotes } from './notes.ts';
+import { type ConversionNotes } from './notes.ts';
 import type { ConvertedHost, PlacementRules } from './placement.ts';
 import { countForProposal, largestHostGB, sizeForHosts, sizeForProposal } from './sizing.ts';
 

@@ -1,11 +1,10 @@
 /** Gives each running machine a processor load: its share of the measured load, or else an assumed one. */
 import { formatPercent } from '../../../../lib/format/format.ts';
-import { sumOf } from '../../../../lib/format/numbers.ts';
+import { sumOf, maxOf } from '../../../../lib/format/numbers.ts';
 import type { InventoryHost } from '../inventory.ts';
 import type { InventoryGroup } from './groups.ts';
 import { logicalProcessorsOf } from './hosts.ts';
 import type { ConversionContext, ConvertedMachine } from './machines.ts';
-import { maxOf } from './notes.ts';
 
 const ownOf = ({ source: { cpuUsedPercent, processors }, vcpus }: ConvertedMachine): number | null =>
   typeof cpuUsedPercent === 'number' ? ((processors ?? vcpus) * cpuUsedPercent) / 100 : null;

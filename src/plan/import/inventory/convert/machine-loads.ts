@@ -1,10 +1,10 @@
 /** Compares the load of each host with the sum of its machines, for files that have both. */
 import { formatPercent } from '../../../../lib/format/format.ts';
-import { sumOf } from '../../../../lib/format/numbers.ts';
+import { sumOf, maxOf } from '../../../../lib/format/numbers.ts';
 import type { InventoryHost, InventoryMachine } from '../inventory.ts';
 import type { InventoryGroup } from './groups.ts';
 import { logicalProcessorsOf } from './hosts.ts';
-import { maxOf, type ConversionNotes } from './notes.ts';
+import { type ConversionNotes } from './notes.ts';
 
 /** Our assumption: two measurements of the same host differ by up to this many percentage points. */
 const TOLERANCE_PERCENT = 5;

@@ -21,9 +21,6 @@ const MAX_DETAILS = 100;
 export const clampToInteger = (value: number, min: number, max: number): number =>
   clamp(Math.round(value), min, max);
 
-export const maxOf = <T>(all: readonly T[], amount: (one: T) => number): number =>
-  all.reduce((max, one) => Math.max(max, amount(one)), 0);
-
 /** Returns a volume or switch name that is valid in a datacenter file. */
 export const validNameOf = (name: string): string => {
   const line = cleanLine(Array.from(name.toWellFormed()).slice(0, 60).join(''));

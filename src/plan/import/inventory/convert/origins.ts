@@ -4,7 +4,7 @@
  */
 import type { AssumptionTopic } from '../../../../simulation/domain/import/assumptions.ts';
 import { offersAllOf } from '../../../../simulation/domain/hosts/processors.ts';
-import { sumOf } from '../../../../lib/format/numbers.ts';
+import { sumOf, maxOf } from '../../../../lib/format/numbers.ts';
 import { isSameHost } from '../forms/merge/names.ts';
 import type { Inventory, InventoryHost, InventoryMachine } from '../inventory.ts';
 import { isLocalVolume, loneSwitchesOf } from './blockers.ts';
@@ -15,7 +15,7 @@ import { showHaLimits } from './ha-limits.ts';
 import { knownOs, groupPlatformOf } from './groups.ts';
 import type { HostLinks } from './links.ts';
 import type { ConversionContext } from './machines.ts';
-import { validNameOf, maxOf } from './notes.ts';
+import { validNameOf } from './notes.ts';
 import { aboutOf, type DatacenterPart } from './parts.ts';
 import type { ConvertedHost } from './placement.ts';
 import { lacksDiskSize } from './settings.ts';

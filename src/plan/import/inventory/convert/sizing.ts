@@ -2,9 +2,8 @@
 import { HOST_RESERVE_MB } from '../../../../simulation/domain/hosts/memory.ts';
 import { type MachineDemand, sizeHosts } from '../../../../simulation/domain/hosts/size-hosts.ts';
 import { VERSIONS } from '../../../../simulation/domain/versions/versions.ts';
-import { sumOf } from '../../../../lib/format/numbers.ts';
+import { sumOf, maxOf } from '../../../../lib/format/numbers.ts';
 import type { ConvertedMachine } from './machines.ts';
-import { maxOf } from './notes.ts';
 import { assignHosts, takenMB, type ConvertedHost, type PlacementRules } from './placement.ts';
 
 const GB = 1_024;

@@ -1,9 +1,9 @@
 /** Converts a virtual machine, without its disks, to its entry in a datacenter file. */
+import { maxOf } from '../../../../lib/format/numbers.ts';
 import { appOf } from '../../../assessment/model/server.ts';
 import { cleanLine, isReadable, LINE_PATTERN } from '../../../../simulation/domain/names.ts';
 import { can } from '../../../../simulation/domain/versions/versions.ts';
 import { limiter, type ConversionContext, type ConvertedMachine } from './machines.ts';
-import { maxOf } from './notes.ts';
 import type { DatacenterPart } from './parts.ts';
 import type { ConvertedHost, PlacedMachine } from './placement.ts';
 

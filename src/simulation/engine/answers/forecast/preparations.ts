@@ -1,9 +1,8 @@
 /** Answers which preparations the next step of a rolling upgrade has, and which of them are missing. */
 import type { UpgradeSubject } from '../../../domain/hosts/preparations.ts';
 import type { Answer } from '../../../protocol/queries.ts';
-import { checkKnownHost, refuse } from '../../checks/command-rule.ts';
+import { checkKnownHost, refuse, checkKnownCluster } from '../../checks/command-rule.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
-import { checkKnownCluster } from '../../manage/clusters/add-node.ts';
 import { preparationsOf } from '../../manage/upgrades/preparations.ts';
 
 export const upgradePreparations = (

@@ -1,6 +1,6 @@
 /** What prevents the cluster's IP address or network name from being Online on its owner. */
 import type { SimEventName } from '../../../domain/events.ts';
-import type { CauseId, ClusterId, HostId, NetworkId, NodeId, ResourceId } from '../../../domain/ids.ts';
+import type { CauseId, ClusterId, NetworkId, NodeId, ResourceId } from '../../../domain/ids.ts';
 import { answers, needsDirectory } from '../../hardware/directory.ts';
 import { hasLink, isPlugged } from '../../hardware/network.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
@@ -8,6 +8,7 @@ import { allOf } from '../../kernel/small-tables.ts';
 import { timingOf } from '../../kernel/timing.ts';
 import { PRIORITY } from '../../kernel/priority.ts';
 import { failsInPair } from '../membership/paired-interfaces.ts';
+import { isUnwired } from '../membership/routes.ts';
 import { setState } from './resource.ts';
 
 /** `fact` is the event that describes the problem, and `reason` ends the text of event 1069. */
@@ -16,10 +17,6 @@ export type ResourceObstacle = { fact: SimEventName; network?: NetworkId; reason
 /** The network that clients reach the cluster on: its first with role 3. */
 export const clientNetwork = (world: ReadWorld, cluster: ClusterId): NetworkId | null =>
   world.clusters[cluster].networks.find((network) => world.networks[network].role === 3) ?? null;
-
-/** Whether the datacenter file omits a host's ports, in which case they are assumed to work. */
-const isUnwired = (world: ReadWorld, host: HostId): boolean =>
-  world.hosts[host].nics.every(({ network }) => network === null);
 
 type ClusterFault = 'duplicateIP' | 'computerObjectDeleted';
 

@@ -17,6 +17,7 @@ import {
   accept,
   checkKnownHost,
   refuse,
+  checkKnownCluster,
   type CheckResult,
   type CommandRule,
 } from '../../checks/command-rule.ts';
@@ -24,9 +25,6 @@ import { lacks } from '../../../domain/hosts/bare.ts';
 import { awaitNode } from './free-disks.ts';
 import { warnOfPreparations } from '../upgrades/preparations.ts';
 import { checkHostOn } from '../../hardware/host-power.ts';
-
-export const checkKnownCluster = (world: ReadWorld, cluster: ClusterId): CheckResult =>
-  Object.hasOwn(world.clusters, cluster) ? null : refuse('unknown-cluster', 'cluster', { id: cluster });
 
 export const checkHostUnclustered = (world: ReadWorld, id: HostId): CheckResult => {
   const { name, cluster, power, goingDown, jobs, newCluster, formerCluster } = world.hosts[id];

@@ -20,12 +20,12 @@ import { hasConnectivity, hasRoute, isUnwired } from '../../cluster/membership/r
 import { isPlugged } from '../../hardware/network.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { completeStep } from '../../vmm/job.ts';
-import { checkKnownCluster } from './add-node.ts';
 import { checkClusterIsUp, checkDecided } from '../../checks/cluster-checks.ts';
 import {
   accept,
   checkInOrder,
   refuse,
+  checkKnownCluster,
   type CheckResult,
   type CommandRule,
 } from '../../checks/command-rule.ts';

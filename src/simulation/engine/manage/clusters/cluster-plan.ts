@@ -14,13 +14,18 @@ import type { ReadWorld } from '../../kernel/context.ts';
 import { validateDraft } from '../validation/draft.ts';
 import { checkHasClustering, checkAuthenticated, checkHostUnclustered } from './add-node.ts';
 import { checkNewLun, checkOwner, checkKnownLun } from '../../checks/lun-checks.ts';
-import { checkInOrder, checkKnownHost, refuse, type CheckResult } from '../../checks/command-rule.ts';
+import {
+  checkInOrder,
+  checkKnownHost,
+  refuse,
+  checkAtField,
+  type CheckResult,
+} from '../../checks/command-rule.ts';
 import { checkFits, userOf, WITNESS_MIN_MB } from './quorum.ts';
 import { checkVersionHas } from '../../checks/version-has.ts';
 
 type Nodes = readonly HostId[];
 
-const checkAtField = (field: string, refusal: CheckResult): CheckResult => refusal && { ...refusal, field };
 const checkEach = (nodes: Nodes, check: (host: HostId) => CheckResult): CheckResult =>
   checkInOrder(...nodes.map((host) => () => check(host)));
 

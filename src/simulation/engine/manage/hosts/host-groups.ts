@@ -6,11 +6,11 @@ import { nameKey } from '../../../domain/names.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { newHostGroup } from '../../records/hardware.ts';
 import { completeStep } from '../../vmm/job.ts';
-import { checkKnownCluster } from '../clusters/add-node.ts';
 import {
   accept,
   checkKnownHost,
   refuse,
+  checkKnownCluster,
   type CheckResult,
   type CommandRule,
 } from '../../checks/command-rule.ts';

@@ -1,6 +1,6 @@
 /** The actions on one virtual machine: migration, start and stop, pause, saved states, checkpoints. */
 import type { JobKind } from '../../../domain/actions/job-labels.ts';
-import type { CauseId, ResourceId, VmId } from '../../../domain/ids.ts';
+import type { CauseId, VmId } from '../../../domain/ids.ts';
 import { isActive, vmStatus } from '../../../domain/machines/vm-status.ts';
 import type { CommandName } from '../../../protocol/commands.ts';
 import { adviseApart } from '../../cluster/quorum/advice.ts';
@@ -22,6 +22,7 @@ import { startSave } from '../../hyperv/saved-state.ts';
 import { setWanted } from '../../cluster/resources/wanted.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { checkSpaceToResume } from '../../checks/storage-checks.ts';
+import { withNeeded } from '../moving/ending.ts';
 import { placeToStart } from '../vmware/hosts.ts';
 import { checkCreate, checkDelete, checkCheckpointRestore } from '../../checks/checkpoint-checks.ts';
 import { checkLive } from '../../checks/live-checks.ts';
@@ -38,12 +39,6 @@ import {
   checkOwnerCanStart,
   checkVmCommand,
 } from '../../checks/vm-checks.ts';
-
-/** Returns a resource and all its dependencies, but not the other virtual machines of its group. */
-const withNeeded = (world: ReadWorld, id: ResourceId): ResourceId[] => [
-  id,
-  ...world.resources[id].dependsOn.flatMap((other) => withNeeded(world, other)),
-];
 
 const goOffline = (ctx: Ctx, kind: JobKind, vm: VmId, act: VmOperation) => {
   const { cause, job } = accept(ctx, kind, { vm });

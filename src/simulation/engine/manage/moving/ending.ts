@@ -21,7 +21,7 @@ import { releaseSpace } from './files.ts';
 import { wakeQueued } from './live.ts';
 import type { Machine } from './route.ts';
 
-const withNeeded = (world: ReadWorld, id: ResourceId): ResourceId[] => [
+export const withNeeded = (world: ReadWorld, id: ResourceId): ResourceId[] => [
   id,
   ...world.resources[id].dependsOn.flatMap((other) => withNeeded(world, other)),
 ];

@@ -7,13 +7,18 @@ import { owningHostOf } from '../../hyperv/vm-files.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { checkFilesReached } from '../../checks/checkpoint-checks.ts';
 import { checkNewLun, checkKnownLun, planLun } from '../../checks/lun-checks.ts';
-import { checkInOrder, checkKnownHost, refuse, type CheckResult } from '../../checks/command-rule.ts';
+import {
+  checkInOrder,
+  checkKnownHost,
+  refuse,
+  checkAtField,
+  type CheckResult,
+} from '../../checks/command-rule.ts';
 import { checkAtRest, checkReadable } from '../../checks/vm-at-rest.ts';
 import { checkHasNoSharedIso, checkNoticed, checkVmCommand } from '../../checks/vm-checks.ts';
 import { checkEsxMove } from '../vmware/move-checks.ts';
 import { copyNetwork, type Machine } from './route.ts';
 import {
-  checkAtField,
   checkReceiver,
   checkSan,
   checkSpaceAtTarget,

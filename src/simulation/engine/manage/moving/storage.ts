@@ -7,7 +7,7 @@ import { fileLunsOf, storedOnMB } from '../../hyperv/own-luns.ts';
 import { lunOutOfReach } from '../../hyperv/vm-files.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { checkOwner, checkMayLeave, shortage, userOfLun } from '../../checks/lun-checks.ts';
-import { checkInOrder, refuse, type CheckResult } from '../../checks/command-rule.ts';
+import { checkInOrder, refuse, checkAtField, type CheckResult } from '../../checks/command-rule.ts';
 import type { Machine } from './route.ts';
 import { allWhere, readAll } from '../../kernel/small-tables.ts';
 import { can } from '../../../domain/versions/versions.ts';
@@ -22,9 +22,6 @@ const SPARE = 1.1;
 
 export const ownerAt = (world: ReadWorld, { to, clustered }: MoveDestination): LunOwner =>
   clustered ? { cluster: world.hosts[to].cluster!, on: to } : { host: to };
-
-export const checkAtField = (field: string, refusal: CheckResult): CheckResult =>
-  refusal && { ...refusal, field };
 
 export const storedMB = (vm: Machine): number =>
   fileLunsOf(vm).reduce((sum, lun) => sum + storedOnMB(vm, lun), 0);

@@ -1,6 +1,5 @@
 /** The actions that change how hosts are rated, and the queries of load and placement. */
 import type { PlacementJob } from '../../../domain/actions/placement.ts';
-import type { ClusterId } from '../../../domain/ids.ts';
 import {
   CLUSTER_RESERVE_AMOUNTS,
   GOAL_NAMES,
@@ -20,6 +19,7 @@ import {
   checkInOrder,
   checkKnownHost,
   refuse,
+  checkKnownCluster,
   type CheckResult,
   type CommandRule,
 } from '../../checks/command-rule.ts';
@@ -50,9 +50,6 @@ const checkDiffers = <T extends object>(present: T, next: T, field: string, what
   (Object.keys(next) as (keyof T)[]).every((key) => present[key] === next[key])
     ? refuse('nothing-to-change', field, { what })
     : null;
-
-const checkKnownCluster = (world: ReadWorld, id: ClusterId): CheckResult =>
-  Object.hasOwn(world.clusters, id) ? null : refuse('unknown-cluster', 'cluster', { id });
 
 /** Emits the change and completes the job. These settings belong to VMM, so the host or cluster may be down. */
 const saved = (ctx: Ctx, kind: PlacementJob, on: JobSubject, what: string) => {

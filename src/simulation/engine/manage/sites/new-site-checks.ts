@@ -6,11 +6,17 @@ import { LINK_KM, newSiteNamesOf, worksInSites } from '../../../domain/sites/new
 import { VERSIONS } from '../../../domain/versions/versions.ts';
 import type { Args } from '../../../protocol/commands.ts';
 import { checkArrayResponds } from '../../checks/lun-checks.ts';
-import { checkInOrder, checkRange, refuse, type CheckResult } from '../../checks/command-rule.ts';
+import {
+  checkInOrder,
+  checkRange,
+  refuse,
+  checkKnownCluster,
+  type CheckResult,
+} from '../../checks/command-rule.ts';
 import { lunsOfOwner } from '../../cluster/storage/presentation.ts';
 import { isActiveNode } from '../../cluster/resources/resource.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
-import { checkAuthenticated, checkKnownCluster } from '../clusters/add-node.ts';
+import { checkAuthenticated } from '../clusters/add-node.ts';
 import { checkNoTrunkIsCut } from '../clusters/evict.ts';
 import { checkCoreIsFree, checkStorageIsFree } from '../clusters/quorum.ts';
 import { checkNewComputer } from '../hosts/add-host.ts';

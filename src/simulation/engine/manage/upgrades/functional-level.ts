@@ -5,14 +5,19 @@ import { OS_NAMES, type ClusterOs } from '../../../domain/versions/cluster-os.ts
 import { FUNCTIONAL_LEVELS, nextVersion } from '../../../domain/versions/rolling-upgrade.ts';
 import { defaultThresholds, VERSIONS } from '../../../domain/versions/versions.ts';
 import { checkClusterIsUp, checkDecided } from '../../checks/cluster-checks.ts';
-import { accept, refuse, type CheckResult, type CommandRule } from '../../checks/command-rule.ts';
+import {
+  accept,
+  refuse,
+  checkKnownCluster,
+  type CheckResult,
+  type CommandRule,
+} from '../../checks/command-rule.ts';
 import { writeDatabase } from '../../cluster/quorum/database.ts';
 import { poolOfCluster } from '../../hardware/pools.ts';
 import { keepVmVersions, newerNodesOf } from '../../hardware/version.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { newCluster } from '../../records/clusters.ts';
 import { completeStep } from '../../vmm/job.ts';
-import { checkKnownCluster } from '../clusters/add-node.ts';
 import { checkHasNoRun, hostsOf, whyNotUp } from '../updates/readiness.ts';
 import { checkEndedMixedMode, vmsIn } from './checks.ts';
 import { warnOfPreparations } from './preparations.ts';

@@ -3,9 +3,14 @@ import type { NodeUpdate } from '../../../domain/hosts/updates.ts';
 import type { ClusterId } from '../../../domain/ids.ts';
 import { MINUTE } from '../../../domain/units.ts';
 import { nextVersion } from '../../../domain/versions/rolling-upgrade.ts';
-import { accept, refuse, type CheckResult, type CommandRule } from '../../checks/command-rule.ts';
+import {
+  accept,
+  refuse,
+  checkKnownCluster,
+  type CheckResult,
+  type CommandRule,
+} from '../../checks/command-rule.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
-import { checkKnownCluster } from '../clusters/add-node.ts';
 import { fewestRolesFirst } from '../updates/cluster-aware.ts';
 import { firstToStay } from '../updates/moves.ts';
 import { checkHasNoRun, hostsOf } from '../updates/readiness.ts';

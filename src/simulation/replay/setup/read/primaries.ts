@@ -1,6 +1,7 @@
 /** Finds the virtual machines of a setup, each as its primary copy. */
 import type { ClusterId, HostId } from '../../../domain/ids.ts';
 import { adaptersOf } from '../../../domain/machines/mac-addresses.ts';
+import { isUnderCreation } from '../../../domain/machines/vm-status.ts';
 import { versionToStore } from '../../../domain/machines/vm-versions.ts';
 import type { Group } from '../../../domain/records/groups.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
@@ -21,9 +22,6 @@ export type Primary = {
   /** The record stands for the replica now, so its resources and its power are not those of the primary. */
   isFailedOver: boolean;
 };
-
-export const isUnfinished = ({ fileWork }: Vm): boolean =>
-  fileWork?.kind === 'deploy' || fileWork?.kind === 'setup';
 
 const inPlace = (world: World, vm: Vm): Primary => ({
   vm,
@@ -82,5 +80,5 @@ const primaryOf = (source: Source, vm: Vm): Primary => {
 /** Leaves out machines that are still being created, and those of a test failover. */
 export const primariesIn = (source: Source): Primary[] =>
   Object.values(source.world.vms).flatMap((vm) =>
-    vm.testOf || isUnfinished(vm) ? [] : primaryOf(source, vm),
+    vm.testOf || isUnderCreation(vm) ? [] : primaryOf(source, vm),
   );

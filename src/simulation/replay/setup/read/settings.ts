@@ -1,5 +1,6 @@
 /** Reads all settings of a world, with names in place of ids. */
 import type { LunId } from '../../../domain/ids.ts';
+import { isUnderCreation } from '../../../domain/machines/vm-status.ts';
 import type { Lun } from '../../../domain/records/hardware.ts';
 import type { World } from '../../../engine/kernel/world.ts';
 import { copied } from '../fields/field.ts';
@@ -9,7 +10,7 @@ import { readMoney, readServices } from './business.ts';
 import { readCluster, readGuestCluster } from './clusters.ts';
 import { readHost, readHostGroups, readServer, readSiteLink } from './hardware.ts';
 import { readMachine } from './machines.ts';
-import { isUnfinished, primariesIn, type Primary } from './primaries.ts';
+import { primariesIn, type Primary } from './primaries.ts';
 import { readOwnResource } from './roles.ts';
 import { rowsOf, type Row, type Source } from './source.ts';
 import { readArray, readLun, readStore } from './storage.ts';
@@ -18,7 +19,7 @@ import { readArray, readLun, readStore } from './storage.ts';
 const finishedLuns = ({ vms, luns }: World): Lun[] => {
   const unfinished = new Set(
     Object.values(vms).flatMap((vm) =>
-      isUnfinished(vm) && 'isLunNew' in vm.fileWork! && vm.fileWork.isLunNew ? vm.luns[0] : [],
+      isUnderCreation(vm) && 'isLunNew' in vm.fileWork! && vm.fileWork.isLunNew ? vm.luns[0] : [],
     ),
   );
   return Object.values(luns).filter(({ id, vms: users }) => !unfinished.has(id) || users.length > 1);

@@ -66,8 +66,8 @@ const latest = stableValue(({ events }: DatacenterState): readonly SimEvent[] =>
   return found;
 });
 
-export function RecentEvents({ goTo, max }: Pick<ViewProps, 'goTo'> & { max?: number }) {
-  const events = useDerived(latest).slice(0, max);
+export function RecentEvents({ goTo }: Pick<ViewProps, 'goTo'>) {
+  const events = useDerived(latest);
   const clock = useClockText();
   const goToTime = useGoToTime();
   return (

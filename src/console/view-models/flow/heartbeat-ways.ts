@@ -2,8 +2,8 @@
 import type { HostId } from '../../../simulation/domain/ids.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 
-/** `everyMs`: the time from one spike to the next. `isAcross`: the hosts are in different sites. */
-export type Beat = { from: HostId; to: HostId; everyMs: number; isAcross: boolean };
+/** `everyMs`: the time from one spike to the next. */
+export type Beat = { from: HostId; to: HostId; everyMs: number };
 
 /** One spike represents many healthy heartbeats. Drawing each of them would only flicker. */
 const SPIKE_MS = 5_000;
@@ -34,7 +34,7 @@ export const heartbeatsAmong = (hosts: readonly HostId[], tables: Tables): Beat[
     const everyMs = node.isHeard ? SPIKE_MS : node.silence?.delayMs;
     const isAcross = from?.site !== to?.site;
     return from && to && everyMs && (node.isHeard || !isAcross)
-      ? [{ from: from.id, to: to.id, everyMs, isAcross }]
+      ? [{ from: from.id, to: to.id, everyMs }]
       : [];
   });
 };

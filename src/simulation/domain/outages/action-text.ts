@@ -22,10 +22,9 @@ const NOUNS = [
   ['stopMaintenanceMode', 'return from maintenance'],
 ] as const;
 
-/** `isNamed`: the sentence has named the subject of the action. */
-const actionNoun = ({ data }: SimEvent, isNamed = false): string | undefined => {
+const actionNoun = ({ data }: SimEvent): string | undefined => {
   const noun = NOUNS.find(([kind]) => jobLabel(kind) === data!.command)?.[1];
-  return noun && (isNamed ? `its ${noun}` : `the ${noun} of ${data!.subject}`);
+  return noun && `the ${noun} of ${data!.subject}`;
 };
 
 /** Returns a noun phrase for the event of an action (`ordered`). */

@@ -11,8 +11,6 @@ export type StillDown = {
   saved: SimMs[];
   /** For each machine that is still down on the right only: its downtime on the left. */
   lost: SimMs[];
-  /** How many are still down on both sides. */
-  either: number;
 };
 
 export const stillDownOf = (
@@ -24,7 +22,6 @@ export const stillDownOf = (
   lost: machines.flatMap(({ left, right }) =>
     right.isStillDown && !left.isStillDown ? left.downtimeMs : [],
   ),
-  either: machines.filter(({ left, right }) => left.isStillDown && right.isStillDown).length,
 });
 
 /** Describes these machines on the side where they are not down at the end: "they are never down". */

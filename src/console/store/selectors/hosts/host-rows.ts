@@ -3,7 +3,6 @@ import {
   hitHosts,
   hostStatus,
   isSilent,
-  powerLabel,
   type HostSigns,
   type HostStatus,
 } from '../../../../simulation/domain/terms/console-status.ts';
@@ -24,7 +23,6 @@ export type HostRow = {
   name: string;
   status: HostStatus;
   power: Host['power']['kind'];
-  powerWord: string;
   damage: Host['damage'];
   node: NodeState | null;
   /** Whether the host is entering maintenance mode or is in it. */
@@ -63,7 +61,6 @@ const createRow = (host: Host, context: RowContext): HostRow => {
     name: host.name,
     status: hostStatus(host, context),
     power: host.power.kind,
-    powerWord: host.damage ? DAMAGE_LABELS[host.damage].toLowerCase() : powerLabel(host.power),
     damage: host.damage,
     maintenance: maintenanceOf(host),
     evacuating: host.evacuation !== null,

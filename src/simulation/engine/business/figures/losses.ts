@@ -10,14 +10,10 @@ import { isCounted, openOutages, pausesIn, type AnyOutage } from '../downtime.ts
 import { byServicesAt, servicesIn } from '../services/defined.ts';
 import { amountsIn, moneyIn } from './figures.ts';
 
-/**
- * `since` is when the cause began. `isAftermath` means that the cause is not a virtual machine that is down at the
- * time.
- */
+/** `since` is when the cause began. */
 export type CausedLoss = LossInterval & {
   by: MemberId | null;
   since: SimMs;
-  isAftermath: boolean;
   recovering?: boolean;
   isSlow?: boolean;
 };
@@ -37,9 +33,7 @@ export const ofServices = (
   return costly.map((interval) => {
     const { service, from, to, cause, recovering } = interval;
     const by = 'member' in cause ? cause.member : null;
-    const isAftermath =
-      recovering || cause.kind !== 'down' || !!cause.role || !cause.member.startsWith('vm:');
-    const how = { isAftermath, recovering, isSlow: cause.kind === 'slow' };
+    const how = { recovering, isSlow: cause.kind === 'slow' };
     return { ...exposureAt(from)(interval), name: service, from, to, by, since: cause.since, ...how };
   });
 };
@@ -52,15 +46,7 @@ const ofMachines = (world: World, period: ReportPeriod): CausedLoss[] => {
     const { vm, from: since, to: end } = outage;
     const [from, to] = [Math.max(since, period.from), Math.min(end ?? Infinity, period.to)];
     if (!amounts.has(vm) || to <= from || !isCounted(world, outage)) return [];
-    return {
-      ...fixedExposure(amounts.get(vm)!),
-      name: nameOf(vm),
-      from,
-      to,
-      by: vm,
-      since,
-      isAftermath: false,
-    };
+    return { ...fixedExposure(amounts.get(vm)!), name: nameOf(vm), from, to, by: vm, since };
   });
 };
 

@@ -66,9 +66,7 @@ const ruleOf = <K extends FaultKind>(fault: FaultOf<K>): FaultRule<K> =>
 
 const checkTargetExists = (world: ReadWorld, fault: Fault): Refusal | null => {
   const missing = targetsOf(fault).find(([, is, id]) => !Object.hasOwn(world[TABLES[is]], id));
-  return missing
-    ? { ok: false, because: UNKNOWN[missing[1]], field: `fault.${missing[0]}`, facts: { id: missing[2] } }
-    : null;
+  return missing ? refuseFault(UNKNOWN[missing[1]], missing[0], { id: missing[2] }) : null;
 };
 
 const checkAmount = (fault: Fault): Refusal | null => {

@@ -58,7 +58,7 @@ export const dirtyVolume: FaultRule<'dirtyVolume'> = {
   check: (world, { lun }): Refusal | null => {
     const { name, passThrough } = world.luns[lun];
     const because = passThrough ? 'lun-has-no-files' : isUnchecked(world, lun) ? 'volume-not-checked' : null;
-    return because && { ok: false, because, field: 'fault.lun', facts: { lun: name } };
+    return because && refuseFault(because, 'lun', { lun: name });
   },
   inject: (ctx, { lun, checkMs }) => {
     ctx.edit('luns', lun).checkMs = checkMs;

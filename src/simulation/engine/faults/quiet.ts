@@ -99,7 +99,7 @@ const checkCanHaveCheckpoint = (world: ReadWorld, id: VmId): Refusal | null => {
 
 export const checkpointLeft: FaultRule<'checkpointLeft'> = {
   check: (world, { vm }) =>
-    checkHostHas(world, world.vms[vm].lastHost, 'backupByCheckpoint', 'fault.vm', 'A backup by checkpoint') ??
+    checkHostHas(world, world.vms[vm].lastHost, 'backupByCheckpoint', 'vm', 'A backup by checkpoint') ??
     checkGuestRuns(world, vm) ??
     checkCanHaveCheckpoint(world, vm),
   inject: (ctx, { vm }, cause) => takeCheckpoint(ctx, vm, leftBehind(ctx.world, vm), cause),
@@ -109,7 +109,7 @@ export const checkpointLeft: FaultRule<'checkpointLeft'> = {
 export const liveMigrationRefused: FaultRule<'liveMigrationRefused'> = {
   check: (world, { host }) =>
     world.hosts[host].refusesLive === undefined
-      ? checkHostHas(world, host, 'liveMigration', 'fault.host', 'Live migration')
+      ? checkHostHas(world, host, 'liveMigration', 'host', 'Live migration')
       : refuseFault('fault-already-active', 'host', { subject: world.hosts[host].name }),
   inject: (ctx, { host, cause }) => {
     ctx.edit('hosts', host).refusesLive = cause;

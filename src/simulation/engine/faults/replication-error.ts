@@ -10,7 +10,7 @@ export const replicationError: FaultRule<'replicationError'> = {
     const facts = { vm, is: replica.state, needs: 'a replication that is sending its logs' };
     return replica.stage === 'replicating' && (replica.paused ?? replica.obstacle ?? replica.work) === null
       ? null
-      : { ok: false, because: 'replica-in-other-state', field: 'fault.vm', facts };
+      : refuseFault('replica-in-other-state', 'vm', facts);
   },
   inject: (ctx, { vm }, cause) => ctx.after(0, 'replicas.stop', { vm }, { class: PRIORITY.action, cause }),
   heal: () => {},

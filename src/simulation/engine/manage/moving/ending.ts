@@ -21,6 +21,7 @@ import { releaseSpace } from './files.ts';
 import { wakeQueued } from './live.ts';
 import type { Machine } from './route.ts';
 
+/** Returns a resource and all its dependencies, but not the other virtual machines of its group. */
 export const withNeeded = (world: ReadWorld, id: ResourceId): ResourceId[] => [
   id,
   ...world.resources[id].dependsOn.flatMap((other) => withNeeded(world, other)),

@@ -4,7 +4,7 @@ import { Area, AreaChart, ReferenceArea, ReferenceLine, ResponsiveContainer, XAx
 import { useGoToTime } from '../../api-hooks/timeline.ts';
 import { MINUTE, type SimMs } from '../../../simulation/domain/units.ts';
 import { formatCount } from '../../../lib/format/format.ts';
-import { clamp } from '../../../lib/format/numbers.ts';
+import { clamp, sum } from '../../../lib/format/numbers.ts';
 import { useTimeText, type ClockText } from '../../store/clock.ts';
 import { ChartCursor } from './chart-cursor.tsx';
 import type { ChartRow } from './chart-rows.ts';
@@ -30,11 +30,7 @@ type SeriesChartProps = {
 
 const highest = (spec: ChartSpec, rows: readonly ChartRow[]): number =>
   rows.reduce(
-    (max, { values }) =>
-      Math.max(
-        max,
-        spec.look === 'stack' ? values.reduce((sum, value) => sum + value, 0) : Math.max(...values),
-      ),
+    (max, { values }) => Math.max(max, spec.look === 'stack' ? sum(values) : Math.max(...values)),
     spec.limit?.value ?? 0,
   );
 

@@ -1,4 +1,5 @@
 /** Two hosts at once, and one host while another is in maintenance. Their number grows with the square of the hosts. */
+import { sumOf } from '../../../lib/format/numbers.ts';
 import type { Host } from '../../../simulation/domain/records/hardware.ts';
 import type { FailureCase } from '../model/analysis.ts';
 import { refusalText } from '../../../simulation/domain/refusals.ts';
@@ -37,10 +38,7 @@ const caseOf = (world: World, kind: 'pair' | 'maintenance', pair: Pair): Failure
 const fullest = (world: World, pairs: Pair[]): Pair[] => {
   if (pairs.length <= MAX_PAIRS) return pairs;
   const used = new Map(
-    Object.values(world.hosts).map((host) => [
-      host,
-      host.vms.reduce((sum, vm) => sum + world.vms[vm].ramMB, 0),
-    ]),
+    Object.values(world.hosts).map((host) => [host, sumOf(host.vms, (vm) => world.vms[vm].ramMB)]),
   );
   const usedBy = ([first, second]: Pair) => used.get(first)! + used.get(second)!;
   const kept = new Set(pairs.toSorted((a, b) => usedBy(b) - usedBy(a)).slice(0, MAX_PAIRS));

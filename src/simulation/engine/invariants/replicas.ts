@@ -2,6 +2,7 @@
  * I-42: a replica is consistent with its host, its LUNs and its primary's writes, and has a check pending for any
  * coming change.
  */
+import { sumOf } from '../../../lib/format/numbers.ts';
 import { cpuActivityOf } from '../../domain/load/activity.ts';
 import { isActive } from '../../domain/machines/vm-status.ts';
 import { isLocked } from '../../domain/replica/replica.ts';
@@ -43,10 +44,7 @@ const ofLun = (world: World, { id, name, replicas = [], vms, usedMB }: World['lu
   const copies = replicas.map((vm) => world.vms[vm]?.replica?.machine);
   if (!copies.every((machine) => machine?.luns.includes(id)))
     return [`I-42 ${name} has a replica that is elsewhere`];
-  const filesMB = [...copies, ...vms.map((vm) => world.vms[vm])].reduce(
-    (sum, it) => sum + storedOnMB(it!, id),
-    0,
-  );
+  const filesMB = sumOf([...copies, ...vms.map((vm) => world.vms[vm])], (it) => storedOnMB(it!, id));
   return filesMB > usedMB + 0.001 ? [`I-42 ${name} holds less than its files and replicas`] : [];
 };
 

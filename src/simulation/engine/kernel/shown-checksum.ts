@@ -1,3 +1,4 @@
+import { sumOf } from '../../../lib/format/numbers.ts';
 import { stopOf, pastStopsOf } from '../../domain/outages/freezes.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { vmHost, vmStatus } from '../../domain/machines/vm-status.ts';
@@ -6,10 +7,7 @@ import type { World } from './world.ts';
 
 /** Saved files and links carry the checksum, so its formula is a stored format: the last stops, without frozen time. */
 const stoppedMs = (vm: Vm, now: number): number =>
-  [stopOf(vm), ...pastStopsOf(vm)].reduce(
-    (sum, one) => sum + (one === null ? 0 : (one.to ?? now) - one.from),
-    0,
-  );
+  sumOf([stopOf(vm), ...pastStopsOf(vm)], (one) => (one === null ? 0 : (one.to ?? now) - one.from));
 
 /**
  * Returns a checksum of what users see: the state, host and stopped time of each virtual machine. Unlike the state hash, it

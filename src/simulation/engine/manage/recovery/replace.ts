@@ -1,4 +1,5 @@
 /** Orders what was destroyed. It arrives after its delay, with the same settings and no data (R-2106). */
+import { sumOf } from '../../../../lib/format/numbers.ts';
 import { payloadMBs } from '../../../domain/array-replication/backlog.ts';
 import { copyLossText } from '../../../domain/array-replication/loss.ts';
 import { backupLoss } from '../../../domain/backup/backup.ts';
@@ -68,10 +69,7 @@ export const endReplacement = (ctx: Ctx, active: ReadFault): void => {
   const { job, stage } = active.work!;
   const left = leftWithCopies(world, active);
   if (stage === 'replacing' && left.length > 0) {
-    const ms = [...new Set(left.map(({ array }) => array))].reduce(
-      (sum, it) => sum + copyBackMs(world, it),
-      0,
-    );
+    const ms = sumOf([...new Set(left.map(({ array }) => array))], (it) => copyBackMs(world, it));
     ctx.edit('jobs', job).steps.push(newStep({ name: 'Copy the LUNs back from the other array' }));
     completeStep(ctx, job, cause);
     return beginStage(ctx, active.id, { job, stage: 'copyingBack', ms }, cause);

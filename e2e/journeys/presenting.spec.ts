@@ -99,7 +99,7 @@ test('given a board, then the talk comes first, has few words, and prints on one
   const stories = stage.menu.getByRole('region', { name: 'Stories' }).getByRole('button');
   await expect(stories).toHaveCount(8);
   await expect(stories.first()).toBeFocused();
-  await expect(stage.menu.getByRole('heading')).toHaveText(['Stories', 'Your own']);
+  await expect(stories.locator('.sketch')).toHaveCount(8);
   await stage.press('.');
   await expect(stage.sentence).toHaveText('An example: 200 people work with one server.');
   for (let beat = 1; beat < 9; beat += 1) {

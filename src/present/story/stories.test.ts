@@ -36,7 +36,7 @@ it('the catalog lists every story', () => {
   expect(STORIES.map(({ id }) => id).toSorted()).toEqual(readdirSync(FOLDER).toSorted());
 });
 
-describe.each(STORIES)('given the story $title', ({ id, ...card }) => {
+describe.each(STORIES)('given the story $title', ({ id, sketch: _, ...card }) => {
   const { beats } = storyFile.parse(fileOf(id, 'story'));
 
   it('when it is played, then every beat and every branch that plays has claims, and all are true', () => {

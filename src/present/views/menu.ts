@@ -1,4 +1,7 @@
 /** The menu of the stage. It is one list, so that the two buttons of a clicker reach every entry. */
+import type { IconName } from '../../console/ui/controls/icons.tsx';
+import type { Sketch } from '../../simulation/domain/faults/sketch.ts';
+import { sketchesOf } from './sketches.ts';
 import { PREPARING } from './preparing.tsx';
 import type { TakeAway } from './print/use-take-away.ts';
 import { isClosing } from './talk.ts';
@@ -7,7 +10,13 @@ import type { PresentationState } from './use-presentation.ts';
 import { chooseFiles } from './windows.ts';
 import { BRING_BACK } from './recovery-offers.ts';
 
-export type StageMenuEntry = PresenterCommand & { id: string; about?: string; topic?: string };
+/** An entry that opens a story or a datacenter has a `picture` of it, or else an icon. */
+export type StageMenuEntry = PresenterCommand & {
+  id: string;
+  about?: string;
+  topic?: string;
+  picture?: readonly Sketch[] | IconName;
+};
 /** Sections with the same `column` are stacked. */
 export type StageMenuSection = { title: string; entries: StageMenuEntry[]; column?: string };
 export type AudienceRequestEntries = { breaks: StageMenuEntry[]; waysBack: StageMenuEntry[] };
@@ -35,6 +44,7 @@ const storyEntries = (show: PresentationState): StageMenuEntry[] => {
       story.waiting && {
         label: 'Return to the story',
         about: story.waiting.story.title,
+        picture: sketchesOf(story.waiting.story),
         run: () => attempt(story.resume),
       },
     );
@@ -122,38 +132,41 @@ export const menuOf = (
   takeAway: TakeAway,
 ): StageMenuSection[] => {
   const { talk, story, library, attempt, screen } = show;
-  const stories = library.stories.map(({ id, title, takes, shows, topic }) => ({
+  const stories = library.stories.map(({ id, title, takes, shows, topic, sketch }): StageMenuEntry => ({
     id,
     topic,
     label: title,
     about: `${shows} (${takes})`,
+    // A shared story is not known until it has been opened.
+    picture: sketch ?? (story.last?.id === id ? sketchesOf(story.last.story) : 'folder'),
     run: () => attempt(() => story.open(id)),
   }));
   if (show.section === ALL_STORIES) return [{ title: ALL_STORIES, entries: stories }];
-  const leading = [
-    ...library.leading.map((id) => ({ ...stories.find((one) => one.id === id)!, topic: undefined })),
-    ...entriesOf({
-      label: `${ALL_STORIES}…`,
-      about: `All ${stories.length} stories, by topic.`,
-      run: () => show.openMenu(null, ALL_STORIES),
-    }),
-  ];
+  const leading = library.leading.map((id) => stories.find((one) => one.id === id)!);
+  const more = entriesOf({
+    label: `${ALL_STORIES}…`,
+    about: `All ${stories.length} stories, by topic.`,
+    picture: 'book',
+    run: () => show.openMenu(null, ALL_STORIES),
+  });
   const own = entriesOf(
     {
       label: 'Show the open datacenter',
       about: 'Break and repair any part in front of the audience.',
+      picture: [show.openSketch],
       run: () => attempt(story.hide),
     },
     {
       label: 'Open your own story…',
       about: 'Choose a saved story, or a story together with its datacenters.',
+      picture: 'folder',
       run: () => chooseFiles(screen, (files) => attempt(() => story.open(files))),
     },
   );
   if (show.isOpening && show.section === null)
     return [
       { title: 'Stories', entries: leading },
-      { title: 'Your own', entries: own, column: 'Stories' },
+      { title: 'More', entries: [...more, ...own, ...storyEntries(show)], column: 'Stories' },
     ];
   const closing = (command?: PresenterCommand | false) =>
     command && { ...command, run: () => attempt(command.run) };
@@ -166,7 +179,7 @@ export const menuOf = (
   );
   const all = [
     { title: talk ? 'This story' : 'Last story', entries: storyEntries(show) },
-    { title: 'Stories', entries: leading },
+    { title: 'Stories', entries: [...leading, ...more] },
     { title: 'Break', entries: requests.breaks },
     { title: BRING_BACK, entries: requests.waysBack, column: 'Break' },
     { title: 'Stage', entries: stage },

@@ -1,5 +1,7 @@
 import { Button } from '../../console/ui/controls/button.tsx';
-import { ALL_STORIES, entryAt, type StageMenuSection } from './menu.ts';
+import { SketchView } from '../../console/components/sketch/sketch.tsx';
+import { Icon } from '../../console/ui/controls/icons.tsx';
+import { ALL_STORIES, entryAt, type StageMenuEntry, type StageMenuSection } from './menu.ts';
 import type { PresentationState } from './use-presentation.ts';
 import './stage-menu.css';
 
@@ -15,30 +17,42 @@ type EntriesProps = {
   hasCards: boolean;
 };
 
+function Picture({ picture }: Required<Pick<StageMenuEntry, 'picture'>>) {
+  return (
+    <i className="stage-menu-picture">
+      {typeof picture === 'string' ? <Icon name={picture} /> : <SketchView designs={picture} />}
+    </i>
+  );
+}
+
 function Entries({ section: { title, entries }, current, onPoint, hasCards }: EntriesProps) {
+  const hasTopics = title === ALL_STORIES;
+  const hasPictures = entries.every(({ picture }) => picture);
   return (
     <section aria-label={title}>
-      <h2>{title}</h2>
-      <div className={entries[0].topic && 'stage-topics'}>
+      {!hasCards && !hasTopics && <h2>{title}</h2>}
+      <div className={hasTopics ? 'stage-topics' : undefined}>
         {Array.from(
-          Map.groupBy(entries, ({ topic }) => topic),
-          ([topic = '', members]) => (
-            <div key={topic}>
-              {topic && <h3>{topic}</h3>}
-              {members.map(({ id, label, key, about, run }) => (
+          Map.groupBy(entries, ({ topic }) => hasTopics && topic),
+          ([heading, members]) => (
+            <div key={members[0].id}>
+              {heading && <h2>{heading}</h2>}
+              {members.map(({ id, label, key, topic, picture, run }) => (
                 <button
                   key={id}
                   type="button"
                   ref={id === current ? focus : null}
-                  className={id === current ? 'ui-selected' : undefined}
+                  // `ui-selected` would take the colors out of a picture.
+                  className={id !== current ? undefined : hasPictures ? 'stage-current' : 'ui-selected'}
                   aria-keyshortcuts={key}
                   aria-describedby="stage-about"
                   onFocus={() => onPoint(id)}
                   onPointerMove={() => onPoint(id)}
                   onClick={run}
                 >
-                  {label} {key && <kbd aria-hidden="true">{key}</kbd>}
-                  {hasCards && <small>{about}</small>}
+                  {hasPictures && <Picture picture={picture!} />}
+                  <span>{label}</span> {key && <kbd aria-hidden="true">{key}</kbd>}
+                  {hasCards && topic && <small>{topic}</small>}
                 </button>
               ))}
             </div>
@@ -87,12 +101,16 @@ export function StageMenu({
         )}
       </nav>
       <div className="stage-menu-foot">
-        <p id="stage-about">{!hasCards && current.about !== problem && current.about}</p>
+        <p id="stage-about">{current.about !== problem && current.about}</p>
         {problem !== null && <p role="alert">{problem}</p>}
         <small className="ui-muted" hidden={(current.about?.length ?? 0) > LONG}>
           Move with Next and Back. Select with Enter or the clicker’s black-screen button.
-          <br />
-          Esc or the clicker’s start button closes this menu, or opens it for questions during a story.
+          {!hasCards && (
+            <>
+              <br />
+              Esc or the clicker’s start button closes this menu, or opens it for questions during a story.
+            </>
+          )}
         </small>
       </div>
     </div>

@@ -10,6 +10,7 @@ import { film } from '../../console/store/window/film.ts';
 import { currentOutage } from '../../console/view-models/outages/outage.ts';
 import type { Talk, TalkPosition } from './talk.ts';
 import { storyInAddress } from './use-address.ts';
+import { liveSketch } from './sketches.ts';
 import { useStory, type StoryLibrary } from './use-story.ts';
 import { useNotices } from '../../console/ui/layout/notices.tsx';
 import { useStageFullScreen, useSecondWindow } from './windows.ts';
@@ -117,6 +118,7 @@ export const usePresentation = ({
   /** The id of the menu entry that a clicker would choose; null for the first one. */
   const [cursor, setCursor] = useState<string | null>(null);
   const live = useStoreToSubscribe();
+  const openSketch = useDerived(liveSketch);
 
   const { onWatched } = library;
   const watched = isInLastBeat(talk, position) ? story.id : null;
@@ -182,8 +184,8 @@ export const usePresentation = ({
     select,
     cover,
     setCover,
-    // A story that can be resumed has run already.
-    isOpening: isOpening && !story.waiting,
+    isOpening,
+    openSketch,
     cursor,
     setCursor,
     section: cover === 'menu' ? section : null,

@@ -5,6 +5,7 @@ import { create } from 'zustand';
 import type { DecisionToPresent } from '../../plan/cost/model/to-present.ts';
 import type { EnteredMoney, PriceBasis } from '../../simulation/domain/business-figures/money.ts';
 import type { Replacement } from '../../lib/format/renamer.ts';
+import type { Sketch } from '../../simulation/domain/faults/sketch.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
 import type { PlayedStory, PresenterMoney, StoryCard } from '../../simulation/domain/replay/story.ts';
 import type { SimMs } from '../../simulation/domain/units.ts';
@@ -53,7 +54,7 @@ export type StoryWatch = { signal: AbortSignal; onProgress: (progress: StoryProg
 /** The source of stories. Its functions reject with a message for the presenter. */
 export type StoryLibrary = {
   /** Sorted by topic. */
-  stories: readonly (StoryCard & { id: string; topic: string })[];
+  stories: readonly (StoryCard & { id: string; topic: string; sketch?: readonly Sketch[] })[];
   open: (source: StorySource, watch: StoryWatch) => Promise<OpenedStory>;
   /** The ids of the stories that the menu shows first. */
   leading: readonly string[];
@@ -208,6 +209,7 @@ export const useStory = (library: StoryLibrary, { isAwaited, onLoading, onMistak
     waiting: isShown ? null : (last?.talk ?? null),
     id: isShown ? (last?.id ?? null) : null,
     opened: last?.opened,
+    last: last && { id: last.id, story: last.talk.story },
     money: last?.money ?? {},
     /** What was entered for this story in an earlier visit, perhaps for another audience. */
     earlierMoney: last?.earlier ?? null,

@@ -28,7 +28,8 @@ import {
   tabOf,
   type FaultForm,
 } from './fault-list.ts';
-import { FaultSketch } from './fault-sketch.tsx';
+import { SketchView } from '../../../components/sketch/sketch.tsx';
+import { MAX_SKETCHED_HOSTS, sketchedPartOf } from '../../../../simulation/domain/faults/sketch.ts';
 import { FaultTarget } from './fault-target.tsx';
 import '../commands.css';
 import './break.css';
@@ -200,8 +201,8 @@ function FaultSearch({
 function FaultTabs(faults: Faults) {
   const { tab, inTab, selected, onTab, onSelect } = faults;
   const cardOf = ({ id, fault }: FaultForm) => {
-    const { title, part } = PICTURES[fault]!;
-    return { id, title, picture: <FaultSketch part={part} /> };
+    const sketch = { hosts: MAX_SKETCHED_HOSTS, part: sketchedPartOf(fault) };
+    return { id, title: PICTURES[fault]!, picture: <SketchView designs={[sketch]} /> };
   };
   const pictures = (name: string) => (
     <PictureChoice

@@ -11,34 +11,33 @@ import { kindOfId } from '../../../store/name-of.ts';
 import { kindIn } from '../choices.ts';
 import { kindsOf } from '../grouping.ts';
 import { onlyOfTheirKind, relatedObjects } from '../related.ts';
-import type { SketchedPart } from './fault-sketch.tsx';
 import type { DisasterFaults } from '../../../../simulation/domain/faults/disaster-faults.ts';
 
 export type FaultForm = ActionForm & { fault: FaultKind };
 
 /** The commonest faults, in the order in which they get one of the six places. */
-export const PICTURED: Partial<Record<FaultKind, { title: string; part: SketchedPart }>> = {
-  nodePowerLoss: { title: 'A host loses power', part: 'host' },
-  siteLoss: { title: 'A site loses power', part: 'site' },
-  driveFailure: { title: 'A drive fails', part: 'drive' },
-  networkDown: { title: 'A switch fails', part: 'switch' },
-  arrayDown: { title: 'The array fails', part: 'array' },
-  guestBugcheck: { title: 'A guest crashes', part: 'guest' },
-  storagePathLoss: { title: 'A storage path is cut', part: 'path' },
-  sitePowerLoss: { title: 'Everything loses power', part: 'all' },
-  nicFailure: { title: 'A network adapter fails', part: 'cable' },
-  blueScreen: { title: 'A host crashes', part: 'host' },
-  guestHang: { title: 'A guest hangs', part: 'guest' },
+export const PICTURED: Partial<Record<FaultKind, string>> = {
+  nodePowerLoss: 'A host loses power',
+  siteLoss: 'A site loses power',
+  driveFailure: 'A drive fails',
+  networkDown: 'A switch fails',
+  arrayDown: 'The array fails',
+  guestBugcheck: 'A guest crashes',
+  storagePathLoss: 'A storage path is cut',
+  sitePowerLoss: 'Everything loses power',
+  nicFailure: 'A network adapter fails',
+  blueScreen: 'A host crashes',
+  guestHang: 'A guest hangs',
 };
 
 const PLACES = 6;
 
 /** The faults that destroy data have a tab of their own, with pictures. */
-export const DISASTERS: Record<keyof DisasterFaults, { title: string; part: SketchedPart }> = {
-  arrayDestroyed: { title: 'The storage is destroyed', part: 'ruinedArray' },
-  siteDestroyed: { title: 'Fire destroys a site', part: 'ruinedSite' },
-  datacenterDestroyed: { title: 'Fire destroys the datacenter', part: 'ruins' },
-  ransomwareAttack: { title: 'Ransomware hits the domain', part: 'locked' },
+export const DISASTERS: Record<keyof DisasterFaults, string> = {
+  arrayDestroyed: 'The storage is destroyed',
+  siteDestroyed: 'Fire destroys a site',
+  datacenterDestroyed: 'Fire destroys the datacenter',
+  ransomwareAttack: 'Ransomware hits the domain',
 };
 
 export const commonOf = (applicable: readonly FaultForm[]): FaultForm[] =>

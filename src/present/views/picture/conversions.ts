@@ -37,11 +37,11 @@ export const conversionIn = (
   if (!source || !target) return null;
   const [out, back] = [legOf(source, way.from), legOf(target, way.to).toReversed()];
   const [start, end] = [out.at(-1)!, back[0]];
-  // Stacked panels are joined along their right edge.
+  // Stacked panels are joined beside their right edge.
   const detour =
     start.y === end.y
       ? []
-      : [start, end].map(({ y }) => ({ x: rightOf(hostLaneOf(target, way.to)) - 0.5, y }));
+      : [start, end].map(({ y }) => ({ x: rightOf(hostLaneOf(target, way.to)) + 0.6, y }));
   const tone = way.isDone ? 'good' : 'busy';
   const texts = way.isDone ? ['Converted from ESX', 'Converted'] : ['Converting from ESX', 'Converting'];
   return {

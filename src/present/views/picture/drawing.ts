@@ -23,7 +23,7 @@ import { networkOf, shareMarks } from './network.ts';
 import { isBare, type PlacedPanel, type StagePanel, type StageView } from './panel.ts';
 import { replicaMarksIn, type ReplicaMarks } from './replicas.ts';
 import { stageServersOf, type StageServer } from './servers.ts';
-import { pathWiresOf, arrayBoxesOf, type ArrayBox } from './storage.ts';
+import { pathWiresOf, arrayBoxesOf, storageLabelsOf, type ArrayBox } from './storage.ts';
 import { tieMarks } from './ties.ts';
 import { withTwoWriters } from './two-writers.ts';
 import { voteLabels } from './votes.ts';
@@ -77,11 +77,8 @@ const draw = (panel: PlacedPanel, { switches, panels, voters, conversion, replic
   const servers = stageServersOf(panel, voters.find(({ id }) => id === panel.cluster)?.voters ?? []);
   const copies = withCopies(arrayBoxesOf(panel), panel);
   const { shelves, ...writers } = withTwoWriters(panel, copies.shelves);
-  const journeys = journeysOf(
-    panel,
-    shelves.flatMap(({ disks }) => disks),
-  );
-  const ties = panel.parts.ties.map((tie) => tieMarks(tie, servers));
+  const journeys = journeysOf(panel, shelves);
+  const ties = panel.parts.ties.map((tie) => tieMarks(tie, servers, panel));
   const arriving = conversion?.target === panel ? [conversion] : [];
   const onWorkLane = switches.map(({ id }) => id);
   // If the quiet line is full, the last labels are dropped.
@@ -92,27 +89,25 @@ const draw = (panel: PlacedPanel, { switches, panels, voters, conversion, replic
     ...replicas.filter((one) => one.panel === panel),
     ...ties.map(({ chips, labels }) => ({ chips, labels })),
     ...networkOf(panel, onWorkLane),
-    isBare(panel.view) ? {} : pathWiresOf(panel),
+    { labels: isBare(panel.view) ? [] : storageLabelsOf(panel) },
     writers,
     backupMarks(panel),
   ];
   const own = [...journeys.labels, ...arriving.map(({ label }) => label)];
+  const onLine = chipsAlong(
+    panel.plan.lanes,
+    [...journeys.wires, ...(writers.wires ?? [])],
+    own,
+    marks.flatMap(({ labels = [] }) => labels),
+  );
+  const paths = { wires: isBare(panel.view) ? [] : pathWiresOf(panel, onLine) };
   return {
     ...panel,
     servers,
     shelves,
-    wires: [...marks, journeys].flatMap(({ wires = [] }) => wires),
+    wires: [paths, ...marks, journeys].flatMap(({ wires = [] }) => wires),
     ties: [...ties.flatMap(({ wires = [] }) => wires), ...arriving.map(({ wire }) => wire)],
-    chips: [
-      ...switchChips(switches, panel, panels),
-      ...chipsAlong(
-        panel.plan.lanes,
-        journeys.wires,
-        own,
-        marks.flatMap(({ labels = [] }) => labels),
-      ),
-      ...marks.flatMap(({ chips = [] }) => chips),
-    ],
+    chips: [...switchChips(switches, panel, panels), ...onLine, ...marks.flatMap(({ chips = [] }) => chips)],
   };
 };
 

@@ -13,14 +13,12 @@ import {
   overlaps,
   rightOf,
   type Box,
-  type Size,
 } from '../../../console/view-models/layout/geometry.ts';
 import { Talk } from '../talk.ts';
-import { drawingOf, WIDE, type Drawing } from './drawing.ts';
-import { around, BAY_WIDTH, fromPixels, PIXEL } from './geometry.ts';
-
-const SCREENS: Record<string, Size> = { '16:9': WIDE, '4:3': { w: 171, h: 101 }, phone: { w: 81, h: 120 } };
-const INSTANTS = [0, 0.05, 0.3, 0.6, 0.9, 1];
+import { INSTANTS, SCREENS } from '../testing/stage-table.ts';
+import { drawingOf, type Drawing } from './drawing.ts';
+import { around, BAY_WIDTH, fromPixels, PIXEL, toPixels } from './geometry.ts';
+import { passes } from './names.ts';
 
 /** `holds` has the ids of a thing and of all that it contains. */
 type Thing = { name: string; box: Box; holds: string[] };
@@ -91,18 +89,7 @@ const seatFaults = ({ panels }: Drawing): string[] =>
       ].flatMap((fault) => fault || []);
     });
 
-const touches = ({ points }: FlowWire, box: Box): boolean =>
-  points.slice(1).some((to, i) =>
-    overlaps(
-      fromPixels(
-        around(
-          [points[i], to].map((it) => ({ ...it, w: 0, h: 0 })),
-          0.5,
-        ),
-      ),
-      box,
-    ),
-  );
+const touches = ({ points }: FlowWire, box: Box): boolean => passes(points, toPixels(box), 0.5);
 
 const wireFaults = ({ marks }: Drawing, things: readonly Thing[]): string[] =>
   marks.wires

@@ -11,8 +11,9 @@ import { LINE, wayDown } from './floor-plan.ts';
 import { textWidth } from './geometry.ts';
 import type { StageMachine } from './machines.ts';
 import type { StageLabel, StageMarks, Wire } from './marks.ts';
+import { arrayNameBoxOf, passes } from './names.ts';
 import { cellOf, diedInPlace, hostLaneOf, lastMoveOf, movesOfMachine, type PlacedPanel } from './panel.ts';
-import type { StageDisk } from './storage.ts';
+import type { ArrayBox } from './storage.ts';
 
 type Way = MemoryTransfer['way'] | 'restart';
 type Journey = {
@@ -40,6 +41,9 @@ const TEXTS: Record<Way, Partial<Record<Journey['step'], string[]>>> = {
 
 const SAME_DISKS = ['Same disks, other servers', 'Same disks'];
 
+/** Half the width of the thickest wire. */
+const CLEARANCE = 0.5;
+
 const journeyOf = (machine: StageMachine, panel: PlacedPanel): Journey | null => {
   if (machine.transfer) return machine.transfer;
   const pending = movesOfMachine(panel, machine).find(({ done }) => done === null);
@@ -51,7 +55,7 @@ const journeyOf = (machine: StageMachine, panel: PlacedPanel): Journey | null =>
   const isLive = begun === 'liveMigrationStarted' || begun === 'vmotionStarted';
   const way = isLive ? 'live' : planned && !memory ? 'quick' : 'restart';
   if (outage && (way !== 'restart' || machine.state !== 'moving')) return null;
-  return { way, from: move.from, to: move.to, step: outage ? 'across' : 'done' };
+  return { way, from: move.from, to: move.to, step: outage ? 'across' : 'done', lun: machine.vm.luns[0] };
 };
 
 /**
@@ -61,7 +65,7 @@ const journeyOf = (machine: StageMachine, panel: PlacedPanel): Journey | null =>
 const journeysIn = (panel: PlacedPanel): Journey[] => {
   const all = panel.machines
     .flatMap((machine) => journeyOf(machine, panel) ?? [])
-    .filter(({ from, to, lun }) => cellOf(panel, from) && cellOf(panel, to) && (panel.plan.rows === 1 || lun))
+    .filter(({ from, to, vm }) => cellOf(panel, from) && cellOf(panel, to) && (panel.plan.rows === 1 || vm))
     .toSorted((a, b) => Number(a.step === 'done') - Number(b.step === 'done'));
   const isBusy = (way: Way) => all.some((one) => one.way === way && one.step !== 'done');
   const shown = all.filter(({ way, step }) => step !== 'done' || way === 'restart' || !isBusy(way));
@@ -70,25 +74,33 @@ const journeysIn = (panel: PlacedPanel): Journey[] => {
   );
 };
 
-const drawn = (journey: Journey, panel: PlacedPanel, disks: readonly StageDisk[]) => {
+const drawn = (journey: Journey, panel: PlacedPanel, shelves: readonly ArrayBox[]) => {
   const { way, step } = journey;
   const lane = hostLaneOf(panel, journey.from);
   const storage = bottomOf(lane) + 0.6;
+  const disks = shelves.flatMap((shelf) => shelf.disks);
   const disk = way === 'quick' ? disks.find(({ part }) => part.id === journey.lun) : undefined;
-  const y = way === 'quick' && panel.arrays.every(({ pool }) => !pool) ? storage + 3 : lane.y + LINE;
-  const leg = (host: HostId, end = y): Point[] => {
+  const leg = (host: HostId, end: number): Point[] => {
     const cell = cellOf(panel, host)!;
     const isBelow = disk && Math.abs(centerOf(disk) - centerOf(cell.box)) < cell.box.w / 2 - 1;
     return wayDown(cell, end, centerOf(isBelow ? disk : cell.box));
   };
-  const [out, back] = [leg(journey.from), leg(journey.to).toReversed()];
-  const [start, end] = [out.at(-1)!, back[0]];
-  const whole = [...out, ...back];
+  const routeAt = (level: number) => [...leg(journey.from, level), ...leg(journey.to, level).toReversed()];
+  // A quick migration runs along the row of disks, unless another disk or a name is in its way.
+  const isInRow =
+    way === 'quick' &&
+    panel.arrays.every(({ pool }) => !pool) &&
+    ![...disks.filter((one) => one !== disk), ...shelves.map(arrayNameBoxOf)].some((box) =>
+      passes(routeAt(storage + 3), box, CLEARANCE),
+    );
+  const y = isInRow ? storage + 3 : lane.y + LINE;
+  const whole = routeAt(y);
+  const [start, end] = [journey.from, journey.to].map((host) => leg(host, y).at(-1)!);
   const active = {
     down: leg(journey.from, storage),
     up: leg(journey.to, storage).toReversed(),
     handover:
-      disk && Math.abs(end.x - centerOf(disk)) < disk.w
+      isInRow && disk && Math.abs(end.x - centerOf(disk)) < disk.w
         ? [start, { y, x: start.x < end.x ? disk.x : disk.x + disk.w }]
         : [start, end],
     across: whole,
@@ -97,8 +109,8 @@ const drawn = (journey: Journey, panel: PlacedPanel, disks: readonly StageDisk[]
   const tone = step === 'done' ? 'good' : 'busy';
   const isStream = journey.vm !== undefined && step !== 'handover';
   const wires: Wire[] = [
-    ...(active === whole ? [] : [{ points: whole, tone, form: 'route' } as const]),
-    { points: active, tone, form: 'flow', way: `${way} ${step}`, isStream },
+    ...(active === whole ? [] : [{ points: whole, tone, form: 'route', disk } as const]),
+    { points: active, tone, form: 'flow', way: `${way} ${step}`, isStream, disk },
   ];
   return { way, step, wires, start: start.x, end: end.x };
 };
@@ -122,9 +134,9 @@ const labelFor = (arrows: readonly Drawn[], isOneArray: boolean): StageLabel => 
 /** Returns the arrows, and one label for each way. */
 export const journeysOf = (
   panel: PlacedPanel,
-  disks: readonly StageDisk[],
+  shelves: readonly ArrayBox[],
 ): { wires: Wire[]; labels: StageLabel[] } => {
-  const all = journeysIn(panel).map((one) => drawn(one, panel, disks));
+  const all = journeysIn(panel).map((one) => drawn(one, panel, shelves));
   const isOneArray = panel.arrays.length === 1 && !panel.arrays[0].pool;
   return {
     wires: all.flatMap(({ wires }) => wires).toReversed(),

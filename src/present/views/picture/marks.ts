@@ -5,6 +5,7 @@ import { clamp, sum } from '../../../lib/format/numbers.ts';
 import {
   bottomOf,
   centerOf,
+  rightOf,
   spreadApart,
   type Box,
   type Point,
@@ -21,6 +22,8 @@ export type Wire = {
   way?: string;
   /** Memory streams along the wire. */
   isStream?: boolean;
+  /** The disk through which the memory goes. */
+  disk?: Box | undefined;
 };
 
 /** `texts` runs from longest to shortest. `x` is the preferred center. */
@@ -38,6 +41,9 @@ export type Chip = Box & Omit<StageLabel, 'texts'> & { text: string; isUpright?:
 export type StageMarks = { wires: Wire[]; chips: Chip[]; labels: StageLabel[] };
 
 const CHIP = { h: 3.9, padding: 2, gap: 1, vote: 2, above: 0.55 };
+
+/** So many letters of a label are worth as much as its place on its own arrow, or beside another's. */
+const WRONG_GAP = 16;
 
 /** Whether a chip shows a state icon after the glyph of its part. */
 export const hasStateShape = (part?: PicturePart): part is PicturePart =>
@@ -68,25 +74,70 @@ export const chipsIn = (lane: Box, labels: readonly StageLabel[]): Chip[] => {
   return chips ? spreadApart(chips, lane, CHIP.gap) : chipsIn(lane, labels.slice(0, -1));
 };
 
-/** Places the arrows' `own` labels, and puts the `others` into the wider free part of the lane if they fit there. */
+/** Splits a lane at the wires that run up or down across the height `y`. */
+const gapsIn = (lane: Box, arrows: readonly Wire[], y: number): Box[] => {
+  const posts = arrows
+    .flatMap(({ points }) => points.filter((to, i) => i > 0 && (points[i - 1].y - y) * (to.y - y) < 0))
+    .map(({ x }) => x)
+    .filter((x) => x > lane.x - CHIP.padding && x < rightOf(lane) + CHIP.padding)
+    .toSorted((a, b) => a - b);
+  const starts = [lane.x, ...posts.map((x) => x + CHIP.padding)];
+  const ends = [...posts.map((x) => x - CHIP.padding), rightOf(lane)];
+  return starts.map((x, i) => ({ ...lane, x, w: ends[i] - x }));
+};
+
+/**
+ * Gives each label in turn the gap in which it keeps the most letters, less the `costOf` that gap. A label that fits none
+ * is dropped.
+ */
+const chipsInGaps = (
+  gaps: readonly Box[],
+  labels: readonly StageLabel[],
+  costOf: (label: StageLabel, gap: Box) => number,
+): Chip[] => {
+  const seated = gaps.map((gap) => ({ gap, own: [] as StageLabel[] }));
+  const lettersIn = (chips: readonly Chip[]) => sum(chips.map(({ text }) => text.length));
+  for (const label of labels) {
+    const choices = seated.flatMap(({ gap, own }) => {
+      const chips = chipsIn(gap, [...own, label]);
+      const gain = lettersIn(chips) - lettersIn(chipsIn(gap, own));
+      return chips.length > own.length ? { own, merit: gain - costOf(label, gap) } : [];
+    });
+    choices
+      .toSorted((a, b) => b.merit - a.merit)
+      .at(0)
+      ?.own.push(label);
+  }
+  return seated.flatMap(({ gap, own }) => chipsIn(gap, own));
+};
+
+/**
+ * Places labels between the arrows' legs: their `own` on the arrows, and the `others` beside them. If that leaves a label
+ * without its text, arrows may end at a label, but no leg that goes on to the storage passes behind one.
+ */
 const chipsBeside = (
   lane: Box,
   arrows: readonly Wire[],
   own: readonly StageLabel[],
   others: readonly StageLabel[],
 ): Chip[] => {
-  const chips = chipsIn(lane, own);
-  const taken = [
-    ...arrows.flatMap(({ points }) => points.map(({ x }) => x)),
-    ...chips.flatMap(({ x, w }) => [x, x + w]),
-  ];
-  const [from, to] = [Math.min(...taken) - CHIP.padding, Math.max(...taken) + CHIP.padding];
-  const [left, right] = [
-    { ...lane, w: from - lane.x },
-    { ...lane, x: to, w: lane.x + lane.w - to },
-  ];
-  const beside = taken.length === 0 ? [] : chipsIn(left.w > right.w ? left : right, others);
-  return beside.length === others.length ? [...chips, ...beside] : chipsIn(lane, [...others, ...own]);
+  const isOnArrow = (gap: Box) =>
+    arrows.some(({ points }) =>
+      [-1, 1].every((side) => points.some(({ x }) => side * (x - centerOf(gap)) > 0)),
+    );
+  const costOf = (label: StageLabel, gap: Box) => {
+    const distance = Math.max(0, Math.abs(centerOf(gap) - label.x) - gap.w / 2);
+    // Only the label of an arrow gives up letters to stay near its place.
+    return own.includes(label)
+      ? distance + (isOnArrow(gap) ? 0 : WRONG_GAP)
+      : distance / 1_000 + (isOnArrow(gap) ? WRONG_GAP : 0);
+  };
+  const bottom = bottomOf(lane) - CHIP.above;
+  const labels = [...others, ...own];
+  const clear = chipsInGaps(gapsIn(lane, arrows, bottom - CHIP.h), [...own, ...others], costOf);
+  return clear.filter(({ text }) => text !== '').length === labels.length
+    ? clear
+    : chipsInGaps(gapsIn(lane, arrows, bottom), labels, costOf);
 };
 
 /** Puts each label into the lane that is nearest to it. `own` are the labels of the `arrows`. */
@@ -102,7 +153,7 @@ export const chipsAlong = (
   };
   return lanes.flatMap((lane) => {
     const isHere = (label: StageLabel) => laneOf(label) === lane;
-    return chipsBeside(lane, lanes.length === 1 ? arrows : [], own.filter(isHere), others.filter(isHere));
+    return chipsBeside(lane, arrows, own.filter(isHere), others.filter(isHere));
   });
 };
 

@@ -8,6 +8,7 @@ import {
 } from '../../../console/view-models/picture/part-state.ts';
 import { copiesByHost } from '../../../console/view-models/picture/replicas.ts';
 import {
+  bottomOf,
   centerOf,
   divide,
   rightOf,
@@ -22,6 +23,7 @@ import { isPartSlow, type DrawnCause } from './causes.ts';
 import { wayDown, type DiskArea } from './floor-plan.ts';
 import type { StageMachine } from './machines.ts';
 import { stageLabelOf, wireOf, type StageLabel, type Wire } from './marks.ts';
+import { passes } from './names.ts';
 import { isForStorage, switchLabels } from './network.ts';
 import { cellOf, isBare, hostLaneOf, type PlacedPanel } from './panel.ts';
 import { inServers, type VolumeCopies } from './pool.ts';
@@ -191,17 +193,35 @@ export const arrayBoxesOf = (panel: PlacedPanel): ArrayBox[] => {
   });
 };
 
-/** Paths leave a host near its left edge, so that its middle is free for its cable and for arrows. */
-const pathWires = (paths: PathsPart, panel: PlacedPanel): Wire[] => {
+/** The distance between two paths, and that which they keep from a label or a cable. */
+const PATH_GAP = 1.6;
+
+/**
+ * Paths leave a host near its left edge, so that its middle is free for its cable and for arrows. They step aside for a
+ * label. If labels cover the whole host, a lost path ends above them, and an intact one is left out.
+ */
+const pathWires = (paths: PathsPart, panel: PlacedPanel, chips: readonly Box[]): Wire[] => {
   const cell = cellOf(panel, paths.host)!;
+  const { box } = cell;
   const [count, lane] = [Math.min(MAX_PATHS, paths.of), hostLaneOf(panel, paths.host)];
-  return Array.from({ length: count }, (_, i) => {
+  const routesAt = (x: number, y = bottomOf(lane)) =>
+    Array.from({ length: count }, (_, i) => wayDown(cell, y, x + PATH_GAP * i));
+  const usual = box.x + Math.min(5, box.w / 6);
+  const coverOf = (x: number) => chips.find((chip) => routesAt(x).some((route) => passes(route, chip, 0.6)));
+  const free = [usual, ...chips.flatMap((chip) => [chip.x - PATH_GAP * count, rightOf(chip) + PATH_GAP])]
+    .filter((x) => x >= box.x + 1 && x + PATH_GAP * count <= rightOf(box) + 0.6)
+    .toSorted((a, b) => Math.abs(a - usual) - Math.abs(b - usual))
+    .find((x) => !coverOf(x));
+  const cover = free === undefined ? coverOf(usual) : undefined;
+  return routesAt(free ?? usual, cover?.y).flatMap((points, i): Wire[] => {
     const isLost = paths.up === 0 || (paths.up < paths.of && i === count - 1);
-    const x = cell.box.x + Math.min(5, cell.box.w / 6) + 1.6 * i;
-    const wire = wireOf(wayDown(cell, lane.y + lane.h, x), paths);
-    return isLost ? { ...wire, tone: 'error', form: 'broken' } : { ...wire, tone: 'ok', form: 'cable' };
+    if (isLost) return [{ ...wireOf(points, paths), tone: 'error', form: 'broken' }];
+    return cover ? [] : [{ ...wireOf(points, paths), tone: 'ok', form: 'cable' }];
   });
 };
+
+export const pathWiresOf = (panel: PlacedPanel, chips: readonly Box[]): Wire[] =>
+  panel.parts.paths.flatMap((paths) => (paths.isDrives ? [] : pathWires(paths, panel, chips)));
 
 /**
  * Whether a server needs no label because its lost site explains it. It keeps the label if the cluster has stopped and
@@ -212,20 +232,13 @@ const isLostWithSite = ({ id }: PicturePart, { state: { tables }, votes }: Place
   return votes?.up !== false && Boolean(site && tables.sites.get(site)?.down);
 };
 
-/**
- * Returns the wires of the storage paths, and labels for their switches and for external servers that the cluster
- * misses.
- */
-export const pathWiresOf = (panel: PlacedPanel): { wires: Wire[]; labels: StageLabel[] } => {
+/** Returns labels for the switches of the storage paths, and for external servers that the cluster misses. */
+export const storageLabelsOf = (panel: PlacedPanel): StageLabel[] => {
   const { parts, plan } = panel;
-  const end = rightOf(plan.lanes.at(-1)!);
-  return {
-    wires: parts.paths.flatMap((paths) => (paths.isDrives ? [] : pathWires(paths, panel))),
-    labels: [
-      ...switchLabels(parts.switches.filter(isForStorage), centerOf(plan.lanes[0])),
-      ...parts.servers
-        .filter((part) => part.isForward && !isLostWithSite(part, panel))
-        .map((part) => stageLabelOf(part, end)),
-    ],
-  };
+  return [
+    ...switchLabels(parts.switches.filter(isForStorage), centerOf(plan.lanes[0])),
+    ...parts.servers
+      .filter((part) => part.isForward && !isLostWithSite(part, panel))
+      .map((part) => stageLabelOf(part, rightOf(plan.lanes.at(-1)!))),
+  ];
 };

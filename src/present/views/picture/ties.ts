@@ -1,11 +1,21 @@
-/** Joins the members of a guest cluster with a bracket that passes the tiles between them. */
+/** Joins the members of a guest cluster with a bracket. Where it would cross a name, it goes around the hosts. */
 import { TONES, type PartState } from '../../../console/view-models/picture/part-state.ts';
 import type { GuestClusterTie } from '../../../console/view-models/picture/ties.ts';
-import { clamp } from '../../../lib/format/numbers.ts';
-import { around } from './geometry.ts';
-import { bottomOf, centerOf } from '../../../console/view-models/layout/geometry.ts';
+import { LINE } from './floor-plan.ts';
+import { around, PIXEL } from './geometry.ts';
+import {
+  bottomOf,
+  centerOf,
+  rightOf,
+  type Box,
+  type Point,
+} from '../../../console/view-models/layout/geometry.ts';
+import { passes } from './names.ts';
+import { hostLaneOf, type PlacedPanel } from './panel.ts';
 import { chipsIn, type StageMarks } from './marks.ts';
 import type { StageServer } from './servers.ts';
+
+type Member = { rect: Box; server: StageServer };
 
 const LABELS: Partial<Record<PartState, string>> = {
   moving: 'The partner takes over',
@@ -16,14 +26,28 @@ const LABELS: Partial<Record<PartState, string>> = {
 const namedLabels = ({ state, name }: GuestClusterTie): string[] =>
   state === 'failed' ? [`Guest cluster ${name} is down`] : [];
 
-export const tieMarks = (tie: GuestClusterTie, servers: readonly StageServer[]): Partial<StageMarks> => {
-  const all = servers.flatMap(({ tiles }) => tiles);
-  const ends = all
+/** Returns the way from a tile's lower corner, between the rows and down beside its host, to the quiet line. */
+const wayAround = ({ rect, server: { id, box } }: Member, panel: PlacedPanel): Point[] => {
+  const [x, y] = [rightOf(box) + 3 * PIXEL, bottomOf(rect)];
+  return [
+    { x: rightOf(rect) - 0.4, y },
+    { x, y },
+    { x, y: hostLaneOf(panel, id).y + LINE },
+  ];
+};
+
+export const tieMarks = (
+  tie: GuestClusterTie,
+  servers: readonly StageServer[],
+  panel: PlacedPanel,
+): Partial<StageMarks> => {
+  const all = servers.flatMap((server) => server.tiles.map((tile) => ({ ...tile, server })));
+  const members = all
     .filter(({ machine, role }) => role === 'here' && tie.members.some(({ vm }) => vm === machine.vm.id))
-    // The bracket attaches near the right edge, where a tile has no text.
-    .map(({ rect: { x, y, w, h } }) => ({ x: x + w - 0.4, y: y + h / 2 }))
-    .toSorted((a, b) => a.x - b.x);
-  if (ends.length < 2) return {};
+    .toSorted((a, b) => rightOf(a.rect) - rightOf(b.rect));
+  if (members.length < 2) return {};
+  // The bracket attaches near the right edge, where a tile has no text.
+  const ends = members.map(({ rect: { x, y, w, h } }) => ({ x: x + w - 0.4, y: y + h / 2 }));
   const [from, to] = [ends[0].x, ends.at(-1)!.x];
   const between = all.filter(({ rect }) => rect.x <= to && rect.x + rect.w >= from);
   // Machines fill a tank from the bottom and seats from the top, so the free side differs.
@@ -32,8 +56,14 @@ export const tieMarks = (tie: GuestClusterTie, servers: readonly StageServer[]):
     between.map(({ rect }) => rect),
     2.6,
   );
-  const wanted = hasMemory ? rows.y : bottomOf(rows);
-  const y = clamp(wanted, tank.y + 1.6, Math.max(...servers.map((one) => bottomOf(one.tank))) - 1.6);
+  const y = hasMemory ? rows.y : bottomOf(rows);
+  const direct = ends.slice(1).map((end) => [ends[0], { x: from, y }, { x: end.x, y }, end]);
+  const isFree =
+    panel.plan.rows === 1 &&
+    y >= tank.y + 1.6 &&
+    y <= bottomOf(tank) - 1.6 &&
+    !all.some(({ rect, isIcon }) => !isIcon && direct.some((way) => passes(way, { ...rect, w: rect.w - 1 })));
+  const [first, ...others] = members.map((member) => wayAround(member, panel));
   const tone = TONES[tie.state];
   const lane = { x: from, y: y - 2, w: to - from, h: 4.5 };
   const label = {
@@ -43,12 +73,12 @@ export const tieMarks = (tie: GuestClusterTie, servers: readonly StageServer[]):
     x: centerOf(lane),
   };
   return {
-    wires: ends.slice(1).map((end) => ({
+    wires: (isFree ? direct : others.map((way) => [...first, ...way.toReversed()])).map((points) => ({
       part: tie,
       tone,
       form: tie.state === 'fine' ? 'tie' : 'broken',
-      points: [ends[0], { x: from, y }, { x: end.x, y }, end],
+      points,
     })),
-    ...(y === wanted ? { chips: chipsIn(lane, [label]) } : { labels: [label] }),
+    ...(isFree ? { chips: chipsIn(lane, [label]) } : { labels: [label] }),
   };
 };

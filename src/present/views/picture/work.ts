@@ -2,13 +2,15 @@
 import { heartbeatSigns } from '../../../console/view-models/flow/cluster-marks.ts';
 import { flowOf, type Flow } from '../../../console/view-models/flow/flow.ts';
 import { joinMarks, spaced, type FlowMarks } from '../../../console/view-models/flow/marks.ts';
-import { flowPlacesOf, type PlacedMachine } from '../../../console/view-models/flow/places.ts';
+import { flowPlacesOf, type PlacedMachine, type Tap } from '../../../console/view-models/flow/places.ts';
 import { serviceTilesOf, type ServiceTile } from '../../../console/view-models/flow/service-tiles.ts';
 import { workMarks } from '../../../console/view-models/flow/work-marks.ts';
 import { hostBoxesIn, type PictureLayout } from '../../../console/view-models/layout/layout.ts';
+import { rightOf } from '../../../console/view-models/layout/geometry.ts';
 import type { DrawnPanel } from './drawing.ts';
 import { PIXEL, toPixels } from './geometry.ts';
 import type { Wire } from './marks.ts';
+import { headingBoxesOf, passes, type HeadingBox } from './names.ts';
 import { isBare, type StagePanel } from './panel.ts';
 import { bayOf, type StageServer } from './servers.ts';
 
@@ -42,11 +44,27 @@ const squaresOn = ({ points, isStream }: Wire) =>
     periodMs: MEMORY.periodMs,
   });
 
+/** Leads a branch of the work lane down beside the heading in its way, and back below it. */
+const aroundHeadings = (tap: Tap, headings: readonly HeadingBox[]): Tap => {
+  const isFree = ({ points }: Tap) => !headings.some((box) => passes(points, toPixels(box), 1));
+  const [top, end] = tap.points;
+  const detours = headings
+    .flatMap((box) => [box.beside / PIXEL, rightOf(box) / PIXEL + 4])
+    .toSorted((a, b) => Math.abs(a - end.x) - Math.abs(b - end.x))
+    .map((x) => ({
+      ...tap,
+      points: [{ x, y: top.y }, { x, y: end.y - 3 }, { x: end.x, y: end.y - 3 }, end],
+    }));
+  return [tap, ...detours].find(isFree) ?? tap;
+};
+
 export const workMarksOf = (rows: readonly StageWork[], panels: readonly DrawnPanel[]): FlowMarks => {
   const machines = panels.flatMap(({ servers }) => servers.flatMap(machinesIn));
+  const headings = panels.flatMap(headingBoxesOf);
   const places = rows.map(({ layout }) => {
     const own = machines.filter(({ host }) => hostBoxesIn(layout).some(({ id }) => id === host));
-    return flowPlacesOf(layout, own);
+    const all = flowPlacesOf(layout, own);
+    return { ...all, taps: all.taps.map((tap) => aroundHeadings(tap, headings)) };
   });
   // Work follows a machine that has moved to the other design.
   const stops = new Map(places.flatMap((one) => [...one.stops]));

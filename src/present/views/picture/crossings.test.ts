@@ -1,0 +1,23 @@
+/** No wire of the stage crosses a label. `unit:thorough` takes every story, and every sample with every fault. */
+import { expect, it } from 'vitest';
+import { FAULT_KINDS } from '../../../simulation/domain/faults.ts';
+import { eachNth, IS_THOROUGH } from '../../../testing/sample-size.ts';
+import { STORIES } from '../../story/catalog.ts';
+import { crossingsIn } from '../testing/crossings.ts';
+import { sampleDrawings, SAMPLES, storyDrawings, type ShownDrawing } from '../testing/stage-table.ts';
+
+const expectNoCrossing = (all: Iterable<ShownDrawing>) => {
+  const found = Array.from(all, ({ when, drawing }) => crossingsIn(drawing).map((one) => `${when}: ${one}`));
+  expect(found.length).toBeGreaterThan(0);
+  expect([...new Set(found.flat())]).toEqual([]);
+};
+
+it.each(eachNth(7, STORIES))('given $title, then no wire crosses a label in any beat or answer', ({ id }) =>
+  expectNoCrossing(storyDrawings(id)),
+);
+
+it.each(IS_THOROUGH ? SAMPLES : ['reference', 'wholesaler'])(
+  'given %s with failures, disasters and migrations, then no wire crosses a label',
+  (name) =>
+    expectNoCrossing(sampleDrawings(name, IS_THOROUGH ? FAULT_KINDS : ['nodePowerLoss', 'siteDestroyed'])),
+);

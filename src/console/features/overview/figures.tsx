@@ -49,7 +49,7 @@ export function Figures({ goTo }: Pick<ViewProps, 'goTo'>) {
   const machine = impact?.incident?.ending?.machine;
   return (
     <div className="overview-top">
-      <dl className="overview-figures">
+      <dl className="overview-figures" data-disaster={isDisaster || undefined}>
         {impact?.share !== null && <Impact impact={impact} />}
         {impact?.share !== null && <Cost impact={impact} goTo={goTo} />}
         <Available>{machine && <MachineDowntime machine={machine} goTo={goTo} />}</Available>

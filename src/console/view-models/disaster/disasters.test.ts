@@ -1,5 +1,7 @@
 /** The times are those of the wholesaler's worked example in docs/disasters.md. */
 import { describe, expect, it } from 'vitest';
+import { formatDuration } from '../../../lib/format/format.ts';
+import { appHoldsWork } from '../../../simulation/domain/backup/disaster.ts';
 import type { Fault } from '../../../simulation/domain/faults.ts';
 import type { Film } from '../../../simulation/domain/film/film.ts';
 import { paceOf } from '../../../simulation/domain/film/pace.ts';
@@ -187,3 +189,19 @@ describe('the film of a recovery', () => {
     },
   );
 });
+
+it.each([ATTACK, FIRE, ARRAY])(
+  'given $kind, when the plan restores machines, then its step names the most work that one of them then loses',
+  (fault) => {
+    const opened = struck('wholesaler', fault, [CLOUD]);
+    const { way, reach } = recovering(opened);
+    const { steps, risk } = way.stages.find((stage) => stage.steps[0].name === 'restoreMachines')!;
+    reach(way.normalAt);
+    const lost = steps
+      .flatMap((step) => (step.name === 'restoreMachines' ? step.args.vms : []))
+      .map((id) => opened.engine.world.vms[id])
+      .flatMap(({ app, lastRestore }) => (appHoldsWork(app) ? lastRestore!.workLostMs : []));
+    expect(Math.max(...lost)).toBeGreaterThan(HOUR);
+    expect(risk).toContain(`This loses up to ${formatDuration(Math.max(...lost))} of work.`);
+  },
+);

@@ -22,6 +22,9 @@ import { returnsFromBackup } from '../../manage/backup/lost.ts';
 import { ENDS_REPLICATION } from '../../../domain/replica/diagnosis-text.ts';
 import { overwriteText } from '../../../domain/array-replication/text.ts';
 import { bestBackupOf } from '../../manage/copies.ts';
+import { bestPointOf } from '../../manage/backup/points.ts';
+import { restoreLossMs } from '../../manage/discarded-work.ts';
+import { holdsWork } from '../../manage/recovery/way-back.ts';
 import { copyRestoredBy } from './to-copy.ts';
 
 /** Returns the machines on a repair's destroyed array that no step of the plan recovers from a copy. */
@@ -86,6 +89,18 @@ const lossOf = (world: World, steps: readonly RecoveryStep[]): string => {
   return `This loses ${copyLossText(joinedLoss(losses), losses.length)}${whose}.`;
 };
 
+/** Describes the most that one of many restored machines loses. Those on which users keep their work count first. */
+const restoreRisk = (world: World, ids: readonly VmId[]): string => {
+  const all = ids.map((id) => world.vms[id]);
+  const working = all.filter((vm) => holdsWork(world, vm));
+  const counted = working.length > 0 ? working : all;
+  const losses = counted.flatMap((vm) => {
+    const point = stopOf(vm) && bestPointOf(world, vm);
+    return point ? { workLostMs: restoreLossMs(world, vm, point) } : [];
+  });
+  return losses.length < counted.length ? '' : `This loses ${copyLossText(joinedLoss(losses), all.length)}.`;
+};
+
 /** Describes the data loss of one stage, given `all` steps of the plan. Returns an empty string if no figure is known. */
 export const dataRiskOf = (
   world: World,
@@ -94,6 +109,11 @@ export const dataRiskOf = (
 ): string => {
   const [step] = steps;
   if (step.name === 'healFault') return repairRisk(world, step, all);
+  if (step.name === 'restoreMachines')
+    return restoreRisk(
+      world,
+      steps.flatMap((it) => (it.name === step.name ? it.args.vms : [])),
+    );
   if (step.name === 'resyncReplication') {
     const { replication } = world.arrays[step.args.array];
     return replication ? overwriteText(replication, world.arrays[replication.to].name) : '';

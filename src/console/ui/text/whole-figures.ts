@@ -1,5 +1,5 @@
-const BEFORE_UNIT = String.raw`(?<=\d) (?=(?:ms|s|min|h|d|[kKMGT]B|[MG]bit|[MG]Hz|km)\b|%)`;
-const INSIDE_DURATION = String.raw`(?<=\d\s(?:min|h|d)) (?=\d+\s(?:s|min|h)\b)`;
+const BEFORE_UNIT = String.raw`(?<=\d) (?=(?:ms|s|min|h|d|days?|[kKMGT]B|[MG]bit|[MG]Hz|km)\b|%)`;
+const INSIDE_DURATION = String.raw`(?<=\d\s(?:min|h|d|days?)) (?=\d+\s(?:s|min|h)\b)`;
 const SPACES = new RegExp(`${BEFORE_UNIT}|${INSIDE_DURATION}`, 'g');
 
 /**

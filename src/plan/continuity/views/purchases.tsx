@@ -1,5 +1,6 @@
 /** What to buy, in order. Pointing at a purchase shows its cells, and a click enters it in Setup. */
 import { useIsTouch } from '../../../console/ui/layout/column.ts';
+import { wholeFigures } from '../../../console/ui/text/whole-figures.ts';
 import { purchaseText } from '../model/purchase-text.ts';
 import type { Continuity, Purchase } from '../model/table.ts';
 
@@ -35,9 +36,10 @@ export function Purchases({ table, pointed, onPoint, onEnter }: Props) {
                 })}
                 onClick={() => (isTouch && !isPointed ? point() : onEnter(purchase))}
               >
-                <i>{index + 1}</i> <strong>{heading}</strong>{' '}
+                <i>{index + 1}</i> <strong>{wholeFigures(heading)}</strong>{' '}
                 <span>
-                  {effect} <b>{gain}</b>.{isTouch && isPointed && ' Tap again to enter it in Setup.'}
+                  {effect} <b>{wholeFigures(gain)}</b>.
+                  {isTouch && isPointed && ' Tap again to enter it in Setup.'}
                 </span>
               </button>
             </li>

@@ -36,14 +36,14 @@ it('the catalog lists every story', () => {
   expect(STORIES.map(({ id }) => id).toSorted()).toEqual(readdirSync(FOLDER).toSorted());
 });
 
-describe.each(STORIES)('given the story $title', ({ id, sketch: _, ...card }) => {
+describe.each(STORIES)('given the story $title', ({ id, title, takes, audience, shows }) => {
   const { beats } = storyFile.parse(fileOf(id, 'story'));
 
   it('when it is played, then every beat and every branch that plays has claims, and all are true', () => {
     const branches = beats.flatMap(({ whatIfs }) => whatIfs).filter(({ until }) => until.length > 0);
     expect([...beats, ...branches].filter((scene) => scene.expect.length === 0)).toEqual([]);
     const story = played(id);
-    expect(story).toMatchObject(card);
+    expect(story).toMatchObject({ title, takes, audience, shows });
     expect(story.beats.map(({ from, to }) => to > from)).toEqual(beats.map(({ until }) => until.length > 0));
     expect(parseScenario(toFile(story.scenario))).toEqual({ ok: true, scenario: story.scenario });
   });

@@ -6,18 +6,19 @@ import { STORIES } from '../../story/catalog.ts';
 import { crossingsIn } from '../testing/crossings.ts';
 import { sampleDrawings, SAMPLES, storyDrawings, type ShownDrawing } from '../testing/stage-table.ts';
 
-const expectNoCrossing = (all: Iterable<ShownDrawing>) => {
+const crossingsAmong = (all: Iterable<ShownDrawing>): string[] => {
   const found = Array.from(all, ({ when, drawing }) => crossingsIn(drawing).map((one) => `${when}: ${one}`));
-  expect(found.length).toBeGreaterThan(0);
-  expect([...new Set(found.flat())]).toEqual([]);
+  return found.length === 0 ? ['nothing was drawn'] : [...new Set(found.flat())];
 };
 
-it.each(eachNth(7, STORIES))('given $title, then no wire crosses a label in any beat or answer', ({ id }) =>
-  expectNoCrossing(storyDrawings(id)),
-);
+it.each(eachNth(7, STORIES))('given $title, then no wire crosses a label in any beat or answer', ({ id }) => {
+  expect(crossingsAmong(storyDrawings(id))).toEqual([]);
+});
 
 it.each(IS_THOROUGH ? SAMPLES : ['reference', 'wholesaler'])(
   'given %s with failures, disasters and migrations, then no wire crosses a label',
-  (name) =>
-    expectNoCrossing(sampleDrawings(name, IS_THOROUGH ? FAULT_KINDS : ['nodePowerLoss', 'siteDestroyed'])),
+  (name) => {
+    const drawings = sampleDrawings(name, IS_THOROUGH ? FAULT_KINDS : ['nodePowerLoss', 'siteDestroyed']);
+    expect(crossingsAmong(drawings)).toEqual([]);
+  },
 );

@@ -8,12 +8,17 @@ export type { LearnDialog };
 
 const Learn = lazyComponent(async () => (await import('./pages/learn.tsx')).Learn);
 const OnCall = lazyComponent(async () => (await import('./pages/on-call.tsx')).OnCall);
+const DisasterDrill = lazyComponent(async () => (await import('./pages/disaster-drill.tsx')).DisasterDrill);
 const NewAgenda = lazyComponent(async () => (await import('./pages/agenda/new-agenda.tsx')).NewAgenda);
 const Results = lazyComponent(async () => (await import('./pages/trainer/results.tsx')).Results);
 
 export const learnDialogs: DialogRows<LearnDialog> = {
   learn: { title: 'Learn', render: ({ asked }, tools) => <Learn key={asked} asked={asked} {...tools} /> },
   'on-call': { title: 'On call', render: (_, tools) => <OnCall {...tools} /> },
+  'disaster-drill': {
+    title: 'Practice it',
+    render: (opened, tools) => <DisasterDrill {...opened} {...tools} />,
+  },
   agenda: {
     title: 'Agenda for a class',
     render: ({ isForSetup }, tools) => <NewAgenda isForSetup={isForSetup} {...tools} />,
@@ -27,6 +32,7 @@ export const learn: Slots<LearnDialog> = {
   dialogAt: learnDialogAt,
   learnDialog: learnDialogOf,
   agendaDialog: SETUP_AGENDA,
+  drillDialog: (setup, strike) => ({ kind: 'disaster-drill', setup, strike }),
   searchItems: async () => (await import('./pages/search-items.ts')).SEARCH_ITEMS,
   Glossary: lazyComponent(async () => (await import('./pages/glossary.tsx')).GlossaryWithLessons),
   Background: lazyComponent(async () => (await import('./questions/answer.tsx')).Answer),

@@ -143,7 +143,10 @@ function LastButtons({ onLearn }: { onLearn: () => void }) {
 
 function Summary({ onFaults }: { onFaults: () => void }) {
   const faults = useAll('faults').length;
-  const isRedacted = useDatacenter((state) => state.isRedacted);
+  // A drill about a disaster shows its fault.
+  const isRedacted = useDatacenter(
+    ({ isRedacted: hides, exercise }) => hides && !(exercise?.kind === 'drill' && exercise.disaster),
+  );
   const clusters = useClusterHealth();
   return (
     <div className="app-summary">

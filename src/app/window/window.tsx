@@ -136,6 +136,7 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: LazyF
   const [presenting, setPresenting] = useState<object | null>(null);
   const isPresenting = presenting !== null;
   const tools = { files, goTo: props.goTo, onOpen: open };
+  const { drillDialog } = SLOTS;
   const callbacks = {
     onKill: (host: HostId | null) => open({ kind: 'kill', host }),
     onHeal: heal,
@@ -146,6 +147,7 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: LazyF
     onFaults: showFaults,
     onImport: () => open(importDialog ?? null),
     onAgenda: () => open(SLOTS.agendaDialog ?? null),
+    onPractice: drillDialog && ((...args: Parameters<typeof drillDialog>) => open(drillDialog(...args))),
     onReport: () => open({ kind: 'report' }),
     onPrint: (section: ReportSection) => open({ kind: 'report', section }),
     onCompare: (request: CompareRequest) => open({ kind: 'compare', ...request }),

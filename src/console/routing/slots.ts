@@ -21,6 +21,8 @@ import type { CostAnswer } from '../../simulation/domain/business-figures/planni
 import type { HelpItem } from '../features/commands/search/help.ts';
 import type { GlossaryProps } from '../features/glossary/glossary-dialog.tsx';
 import type { SetupStart } from '../features/setup/editor.ts';
+import type { Scenario } from '../../simulation/domain/scenario.ts';
+import type { Strike } from '../../simulation/domain/runbook/strike.ts';
 
 export type WindowTools<Dialog = never> = {
   files: LazyFiles;
@@ -44,6 +46,8 @@ export type ViewCallbacks = {
   onImport: () => void;
   /** Makes an agenda for the open datacenter. */
   onAgenda: () => void;
+  /** Starts the drill for a failure of Continuity. Left out without Learn. */
+  onPractice?: ((setup: Scenario, strike: Strike) => void) | undefined;
   onReport: () => void;
   /** Opens the Report with this section. */
   onPrint: (section: ReportSection) => void;
@@ -82,6 +86,8 @@ export type Slots<Dialog = never> = {
   learnDialog?: (asked?: string) => Dialog;
   /** Makes an agenda for the open datacenter. Setup and Continuity lead there. */
   agendaDialog?: Dialog;
+  /** Starts the drill for a failure of Continuity. */
+  drillDialog?: (setup: Scenario, strike: Strike) => Dialog;
   /** Further items for the search, which `learnDialog` starts. */
   searchItems?: () => Promise<readonly HelpItem[]>;
   /** Replaces the console's glossary. */

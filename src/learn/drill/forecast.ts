@@ -72,6 +72,6 @@ export const drillForecastOf = (
     possible: lost === null ? score : null,
     bars: drill.checks.map((check) => limitBarOf(shown, check)),
     spent: drill.checks.flatMap((check) => spentOf(run, check)),
-    ...(drill.disaster && { skip: waitIn(run) }),
+    ...(drill.disaster && { skip: waitIn(drill, run) }),
   };
 };

@@ -94,9 +94,12 @@ const actionLabel = (world: World, action: TimedAction, job: JobKind | undefined
     : spelled(action.do).replace(/^./, (it) => it.toUpperCase());
 };
 
+export const rebuildText = (
+  action: Extract<TimedAction, { do: 'restoreMachines' | 'installAnew' }>,
+): string => `${action.do === 'installAnew' ? 'Reinstall' : 'Restore'}: ${listed(action.vms)}`;
+
 const describeAction = (action: TimedAction, label: string): Pick<TakenStep, 'text' | 'details'> => {
-  if (action.do === 'restoreMachines' || action.do === 'installAnew')
-    return { text: `${action.do === 'installAnew' ? label : 'Restore'}: ${listed(action.vms)}` };
+  if (action.do === 'restoreMachines' || action.do === 'installAnew') return { text: rebuildText(action) };
   const { at: _, do: __, [actionOf(action.do).on ?? 'name']: subject, ...fields } = actionIn(action);
   const quorum = action.do === 'changeQuorum' || action.do === 'createCluster' ? action.model : undefined;
   const details = fieldsText({ ...fields, ...(quorum && { model: MODEL_NAMES[quorum] }) });

@@ -16,6 +16,8 @@ import { useNextStep } from './next-step.ts';
 import type { SideProps } from './side.tsx';
 import { SaveResult } from './trainer/save-result.tsx';
 import { useDrillExtras } from '../views/drill/use-drill-extras.ts';
+import { useAgenda } from './agenda/agenda-store.ts';
+import type { ShownDrill } from '../../simulation/domain/exercise/exercise.ts';
 
 /** A drill hides what these views show, or has nothing to do with it. */
 const PLANNING_VIEWS: readonly ViewName[] = ['weak-points', 'continuity', 'cost', 'assessment'];
@@ -30,7 +32,8 @@ export function DrillSide({ route, go, files, onOpen, onLeave }: SideProps & { o
     if (id) saveTurn(id, turn);
   }, [id, turn]);
   const nextStep = useNextStep(onOpen, drill?.id ?? drill?.identity);
-  useDrillExtras();
+  useDrillExtras(onOpen);
+  const agenda = useAgenda();
   const goToTime = useGoToTime();
   const { apiFetch, report } = useClient();
   const showView = (view: ViewName) => go({ view, selected: null, tab: null, query: '', within: null });
@@ -52,8 +55,10 @@ export function DrillSide({ route, go, files, onOpen, onLeave }: SideProps & { o
     showView('overview');
     await call(apiFetch, 'replay', { body: { kind: 'play' } }).catch(report);
   };
-  const nextAfter = ({ title }: { title: string }) => {
+  const nextAfter = ({ id: bundled, identity, title, disaster }: ShownDrill) => {
     if (isResult) return { label: 'Results…', run: () => onOpen({ kind: 'results' }) };
+    if (disaster && bundled === null && !agenda?.items.includes(identity))
+      return { label: 'Back to your datacenter', run: onLeave };
     return nightNumber(title) !== null
       ? { label: 'Take the next call', run: () => onOpen({ kind: 'learn', asked: NEXT_NIGHT.id }) }
       : nextStep;
@@ -67,6 +72,7 @@ export function DrillSide({ route, go, files, onOpen, onLeave }: SideProps & { o
           onShow={(at) => void show(at)}
           next={nextAfter(drill)}
           onLeave={onLeave}
+          onOpen={onOpen}
           notice={<ResultNote drill={drill} />}
         >
           <SaveResult files={files} />

@@ -1,11 +1,14 @@
 /** The dialogs of Learn, and the addresses that open them. */
 import type { ConsoleDialog } from '../../console/routing/console-dialog.ts';
 import { QUESTION_START } from '../../simulation/replay/files/link-start.ts';
+import type { Scenario } from '../../simulation/domain/scenario.ts';
+import type { Strike } from '../../simulation/domain/runbook/strike.ts';
 
 export type LearnDialog =
   /** `asked` is the key of an item to start immediately. */
   | { kind: 'learn'; asked?: string }
   | { kind: 'on-call' }
+  | { kind: 'disaster-drill'; setup: Scenario; strike: Strike }
   | { kind: 'agenda'; isForSetup?: true }
   | { kind: 'results' };
 

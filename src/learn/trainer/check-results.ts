@@ -1,6 +1,6 @@
 /** Checks results by playing their attempts again. */
 import type { DrillVerdict } from '../../simulation/domain/exercise/attempt.ts';
-import { nightNumber, type Drill } from '../../simulation/domain/exercise/drill.ts';
+import type { Drill } from '../../simulation/domain/exercise/drill.ts';
 import { isOldResult, isScoredByEarlierFormat, RECORDED } from '../model/earlier-formats.ts';
 import { roleOf } from '../model/drill-role.ts';
 import { SCORING, type DrillResult, type ResultCheck } from '../model/result.ts';
@@ -10,11 +10,11 @@ import { WORLD_VERSION } from '../../simulation/engine/kernel/world.ts';
 import { formatQuantity } from '../../lib/format/format.ts';
 import { parseScenario } from '../../simulation/scenario/parse.ts';
 import { judge } from '../drill/judge.ts';
-import { nightFile } from '../drill/on-call/night.ts';
 import { readDrill, type ReadDrill } from '../drill/read.ts';
 import { doneIn, mistakesIn } from './done.ts';
 import { impossibleIn } from './impossible.ts';
 import { neutralDrill } from './neutral-drill.ts';
+import { generatedFile } from '../drill/generated.ts';
 
 /** `datacenter` is the name that the trainer knows, also for a neutral copy. */
 type KnownDrill = ReadDrill & { ok: true; datacenter: string };
@@ -53,11 +53,9 @@ const asItWasSent = (file: unknown): KnownDrill[] => {
   }
 };
 
-const nightOf = ({ title, datacenter }: DrillResult['drill']): KnownDrill[] => {
-  const number = nightNumber(title);
+const generatedOf = ({ title, datacenter }: DrillResult['drill']): KnownDrill[] => {
   const read = parseScenario(datacenter);
-  const night = number !== null && read.ok ? nightFile(read.scenario, number) : null;
-  return night?.ok ? drillsIn(night.file) : [];
+  return read.ok ? drillsIn(generatedFile(read.scenario, title)) : [];
 };
 
 /**
@@ -116,10 +114,10 @@ const replayed = ({ drill, datacenter }: KnownDrill, result: DrillResult): Resul
 /** The drills that were read so far, and the files whose neutral copy is not among them yet. */
 type KnownDrills = { drills: KnownDrill[]; originals: unknown[] };
 
-/** Returns the drill of a result. Nights and neutral copies take long to make, so they are added only when needed. */
+/** Returns the drill of a result. Generated drills and neutral copies take long to make, so they are added only when needed. */
 const drillAmong = ({ drills, originals }: KnownDrills, { drill }: DrillResult): KnownDrill | undefined => {
   const find = () => drills.find((known) => known.drill.identity === drill.identity);
-  if (!find() && drill.datacenter) drills.push(...nightOf(drill));
+  if (!find() && drill.datacenter) drills.push(...generatedOf(drill));
   while (!find() && originals.length > 0) drills.push(...asItWasSent(originals.shift()));
   return find();
 };

@@ -1,7 +1,6 @@
 /** A drill, and the result of an attempt at it, with neutral names and without entered money. */
 import {
   DRILL_FORMAT,
-  nightNumber,
   type Criterion,
   type Drill,
   type DrillMove,
@@ -16,9 +15,10 @@ import { formatFileDuration } from '../../simulation/scenario/schema/duration.ts
 import { parseScenario } from '../../simulation/scenario/parse.ts';
 import { expectationIn, actionIn, toFile, withTimes } from '../../simulation/scenario/to-file.ts';
 import { DOWNTIME_OF, IN_BRACES, MACHINES_ON } from '../drill/figure-names.ts';
-import { nightFile } from '../drill/on-call/night.ts';
 import { readDrill } from '../drill/read.ts';
 import { renamedDesign } from '../../simulation/replay/files/neutral/renamed-design.ts';
+import { generatedFile } from '../drill/generated.ts';
+import { carriedDatacenter } from './result-file.ts';
 
 type Design = ReturnType<typeof renamedDesign>;
 
@@ -28,15 +28,9 @@ const readOrThrow = (file: unknown) => {
   throw new Error(`${read.problems[0].field}: ${read.problems[0].reason}`);
 };
 
-const drawn = (scenario: Scenario, title: string): object | null => {
-  const number = nightNumber(title);
-  const night = number === null ? null : nightFile(scenario, number);
-  return night?.ok ? night.file : null;
-};
-
-/** Returns the file of an on-call night; null if the drill is not a night in this datacenter. */
-const nightIn = (scenario: Scenario, { title, identity }: Pick<Drill, 'title' | 'identity'>) => {
-  const file = drawn(scenario, title);
+/** Returns the file of a night or a disaster; null if the drill was not generated from this datacenter. */
+const generatedIn = (scenario: Scenario, { title, identity }: Pick<Drill, 'title' | 'identity'>) => {
+  const file = generatedFile(scenario, title);
   return file && readOrThrow(file).drill.identity === identity ? file : null;
 };
 
@@ -174,15 +168,14 @@ const rewritten = (drill: Drill, design: Design) => {
 };
 
 /**
- * An on-call night is generated again in the neutral datacenter, because that is how a trainer's browser checks its
+ * A night or a disaster is generated again in the neutral datacenter, because that is how a trainer's browser checks its
  * results.
  */
 const renamedDrill = (original: unknown) => {
   const { drill, writtenIn } = readOrThrow(original);
   const design = renamedDesign(withoutEnteredMoney(drill.scenario));
-  const night = nightIn(drill.scenario, drill);
   const file =
-    (night && drawn(design.scenario, drill.title)) ||
+    (generatedIn(drill.scenario, drill) && generatedFile(drill.scenario, drill.title, design.scenario)) ||
     withoutEnteredMoney(inOriginalFormat(rewritten(drill, design), writtenIn));
   return { file, design, before: drill, after: readOrThrow(file).drill };
 };
@@ -193,17 +186,17 @@ export const neutralDrill = (original: unknown): { file: object; names: Replacem
   return { file, names: design.table().names };
 };
 
-const nightOf = (drill: DrillResult['drill']): object | null => {
+const generatedOf = (drill: DrillResult['drill']): object | null => {
   const read = parseScenario(drill.datacenter);
-  return (read.ok && nightIn(read.scenario, drill)) || null;
+  return (read.ok && generatedIn(read.scenario, drill)) || null;
 };
 
-/** Returns the result as an attempt at the neutral drill. `file` is its drill, which a night does not need. */
+/** Returns the result as an attempt at the neutral drill. `file` is its drill, which a generated one does not need. */
 export const neutralResult = (
   result: DrillResult,
   file: unknown,
 ): { result: DrillResult; names: Replacement[] } => {
-  const original = file ?? nightOf(result.drill);
+  const original = file ?? generatedOf(result.drill);
   if (original === null) throw new Error('The drill is not listed in Learn. Open its file or link first.');
   const { design, before, after } = renamedDrill(original);
   const { attempt, drill } = result;
@@ -219,7 +212,7 @@ export const neutralResult = (
       drill: {
         identity: after.identity,
         title: after.title,
-        ...(drill.datacenter && { datacenter: toFile({ ...after.scenario, orders: [] }) }),
+        ...(drill.datacenter && { datacenter: carriedDatacenter(after.scenario) }),
       },
       attempt: {
         ...attempt,

@@ -10,6 +10,7 @@ import type { Scenario } from '../../simulation/domain/scenario.ts';
 import { WORLD_VERSION } from '../../simulation/engine/kernel/world.ts';
 import { fieldOf } from '../../simulation/scenario/problems.ts';
 import { toFile } from '../../simulation/scenario/to-file.ts';
+import { foundFaults } from '../../simulation/domain/import/found-faults.ts';
 
 const MAX_ACTIONS = 5_000;
 
@@ -21,7 +22,13 @@ export type FinishedAttempt = Pick<
   scenario: Scenario;
   /** An earlier version gave the score. */
   isEarlier?: boolean;
+  /** The drill was generated from a failure of Continuity. */
+  isDisaster?: boolean;
 };
+
+/** Returns the datacenter from which a drill is generated again, which has none of the drill's own faults. */
+export const carriedDatacenter = (scenario: Scenario) =>
+  toFile({ ...scenario, orders: foundFaults(scenario) });
 
 export const writeResult = ({
   learner,
@@ -33,6 +40,7 @@ export const writeResult = ({
   attempt,
   scenario,
   isEarlier,
+  isDisaster,
 }: FinishedAttempt): DrillResult => ({
   format: RESULT_FORMAT,
   version: WORLD_VERSION,
@@ -43,7 +51,9 @@ export const writeResult = ({
   ...(!isEarlier && { scoring: SCORING }),
   ...(attempts !== undefined && { attempts }),
   drill:
-    nightNumber(drill.title) === null ? drill : { ...drill, datacenter: toFile({ ...scenario, orders: [] }) },
+    isDisaster || nightNumber(drill.title) !== null
+      ? { ...drill, datacenter: carriedDatacenter(scenario) }
+      : drill,
   attempt,
 });
 

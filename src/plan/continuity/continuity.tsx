@@ -13,10 +13,20 @@ const drawWatched = (watched: WatchedStrikeProps) => (
   </DialogPart>
 );
 
-export function Continuity({ files, tab, onTab, goTo, onOpen, onAgenda, onPrint, onPresent }: ViewContext) {
+export function Continuity({
+  files,
+  tab,
+  onTab,
+  goTo,
+  onOpen,
+  onAgenda,
+  onPractice,
+  onPrint,
+  onPresent,
+}: ViewContext) {
   return (
     <ContinuityView
-      {...{ tab, onTab, goTo, drawWatched, onAgenda }}
+      {...{ tab, onTab, goTo, drawWatched, onAgenda, onPractice }}
       source={continuitySourceOf(files)}
       onSetup={(start) => onOpen({ kind: 'setup', ...start })}
       onReport={() => onPrint('continuity')}

@@ -9,7 +9,12 @@ import { drillVerdictOf } from '../../learn/drill/verdict.ts';
 import { columnsIn } from '../../plan/continuity/model/judge.ts';
 import { randomCompany } from '../../plan/continuity/worker/testing/random-company.ts';
 import { tableOf } from '../../plan/continuity/worker/testing/tables.ts';
-import { GRACE_MS, type Drill, type DrillMove } from '../../simulation/domain/exercise/drill.ts';
+import {
+  GRACE_MS,
+  type Drill,
+  type DrillMove,
+  attemptScenarioOf,
+} from '../../simulation/domain/exercise/drill.ts';
 import { NEW_DESIGNS } from '../../simulation/domain/new-datacenter/designs.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
 import { MINUTE } from '../../simulation/domain/units.ts';
@@ -17,6 +22,9 @@ import { productDatacenter } from '../datacenters/product-datacenters.ts';
 import { once } from '../once.ts';
 import { eachNth, IS_THOROUGH, sampleSize } from '../sample-size.ts';
 import { followRunbook } from './learner.ts';
+import { writeResult } from '../../learn/trainer/result-file.ts';
+import { checkResults } from '../../learn/trainer/check-results.ts';
+import { neutralResult } from '../../learn/trainer/neutral-drill.ts';
 
 const SAMPLES = readdirSync(new URL('../../../public/datacenters/', import.meta.url))
   .map((file) => [file, productDatacenter(file.replace('.json', ''))] as const)
@@ -82,8 +90,10 @@ describe.each<readonly [string, Scenario]>([...SAMPLES, ...COMPANIES])('given %s
   });
 
   it('when a person follows the runbook one machine at a time, and skips each wait, then that scores 100', () => {
-    for (const { drill } of drills()) {
-      const { score, rows } = verdictOf(drill, followRunbook(drill, 3 * MINUTE));
+    for (const [{ drill }, thinksMs] of drills().flatMap((it) =>
+      [0, 3 * MINUTE].map((ms) => [it, ms] as const),
+    )) {
+      const { score, rows } = verdictOf(drill, followRunbook(drill, thinksMs));
       const lost = rows.filter(({ points, of }) => points < of);
       expect([drill.title, score, lost]).toEqual([drill.title, 100, []]);
     }
@@ -111,6 +121,23 @@ describe.each<readonly [string, Scenario]>([...SAMPLES, ...COMPANIES])('given %s
       );
       expect([drill.title, verdict.score < 100]).toEqual([drill.title, isLate]);
       if (isLate) expect(review.lead.text).toMatch(/^You restored \S+ before \S+\.$/);
+    }
+  });
+
+  it('when a result is saved, also with neutral names, then a trainer verifies it without the file', () => {
+    for (const { drill } of drills().slice(-1)) {
+      const { attempt } = playSolution(drill, 0);
+      const result = writeResult({
+        learner: 'Kim',
+        savedAt: '2027-01-08T10:00:00Z',
+        drill: { identity: drill.identity, title: drill.title },
+        score: 100,
+        attempt,
+        scenario: attemptScenarioOf(drill, 0),
+        isDisaster: true,
+      });
+      const checks = checkResults([result, neutralResult(result, null).result], []);
+      expect(checks.map(({ outcome, reason }) => outcome + reason)).toEqual(['verified', 'verified']);
     }
   });
 });

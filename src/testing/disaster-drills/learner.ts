@@ -29,7 +29,7 @@ export const followRunbook = (drill: Drill, thinksMs: SimMs): DrillMove[] => {
   runUntil(drill.takeoverMs + thinksMs);
   for (const step of steps) {
     if (isAccepted(step)) continue;
-    for (let wait = waitIn(run); wait; wait = waitIn(run)) {
+    for (let wait = waitIn(drill, run); wait; wait = waitIn(drill, run)) {
       runUntil(wait.to + (wait.awaited === 'startup' ? 0 : thinksMs));
       if (isAccepted(step)) break;
     }

@@ -144,7 +144,5 @@ const entryAction = (entry: CardEntry, { choices }: Card, tools: CardTools): Omi
 export const cardActions = (card: Card, tools: CardTools): Action[] =>
   card.entries.flatMap((entry, i) => {
     const action = { ...entryAction(entry, card, tools), id: String(i), label: entry.label };
-    return entry.kind === 'inject' || entry.kind === 'heal' || entry.kind === 'recover'
-      ? outsideDrills(tools, action)
-      : action;
+    return entry.kind === 'inject' || entry.kind === 'heal' ? outsideDrills(tools, action) : action;
   });

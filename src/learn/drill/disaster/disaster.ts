@@ -9,11 +9,9 @@ import { listed } from '../../../simulation/domain/text/listed.ts';
 import { recoveryTime } from '../../../simulation/domain/backup/recovery-times.ts';
 import { DAY } from '../../../simulation/domain/units.ts';
 import type { PlayedDisaster } from '../../../simulation/engine/answers/recovery/play-disaster.ts';
-import { neededBy } from '../../../simulation/engine/answers/recovery/rebuild-order.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { recoveryEndsAt } from '../../../simulation/engine/manage/recovery/queues.ts';
-import { holdsWork } from '../../../simulation/engine/manage/recovery/way-back.ts';
-import { playStaged } from '../../../simulation/replay/play/failures/course.ts';
+import { playStaged, hopelessIn } from '../../../simulation/replay/play/failures/course.ts';
 import {
   failuresIn,
   scenarioFor,
@@ -40,21 +38,11 @@ const play = (before: World, staged: StagedFailure): Played => ({
   before,
 });
 
-/** Returns the services that stay down, unless another comes back with its work. Empty servers alone are no recovery. */
-const hopelessIn = (setup: Scenario, { before, outcome }: Played): string[] => {
-  const [needed, names] = [neededBy(before), new Set(rowsOf(setup).map(({ name }) => name))];
-  const services = outcome.services.filter(({ name }) => names.has(name));
-  const isSaved = services.some(
-    ({ name, downtimeMs }) =>
-      downtimeMs && [...needed.get(name)!].some((vm) => holdsWork(before, before.vms[vm])),
-  );
-  return isSaved ? [] : services.flatMap(({ name, downtimeMs }) => (downtimeMs === null ? name : []));
-};
-
 const drillOf = (setup: Scenario, played: Played): DrawnDisaster => {
   const { strike, before, world, outcome } = played;
   const { failsAt, endsAt, steps } = outcome;
-  const hopeless = hopelessIn(setup, played);
+  const rows = rowsOf(setup);
+  const hopeless = hopelessIn(before, outcome, rows);
   if (hopeless.length > 0)
     return {
       ok: false,
@@ -76,7 +64,7 @@ const drillOf = (setup: Scenario, played: Played): DrawnDisaster => {
     };
   const scenario = { ...scenarioFor(setup, strike.failure), untilMs };
   const { hidden, repairs, moves, words, run } = solutionOf(scenario, played, takeoverMs);
-  const services = rowsOf(setup).map(({ name, allowed }) => ({
+  const services = rows.map(({ name, allowed }) => ({
     name,
     allowed: allowed[strike.failure],
     ...serviceFiguresOf(run, name),

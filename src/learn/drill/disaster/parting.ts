@@ -2,7 +2,11 @@
  * Finds the step at which an attempt parts from the runbook: the first that costs a service time or work. Steps are
  * compared machine by machine, because the runbook orders with one action what a learner orders with many.
  */
-import type { ComparedService, DrillVerdict } from '../../../simulation/domain/exercise/attempt.ts';
+import {
+  type ComparedService,
+  type DrillVerdict,
+  excess,
+} from '../../../simulation/domain/exercise/attempt.ts';
 import { GRACE_MS, type Drill } from '../../../simulation/domain/exercise/drill.ts';
 import { spanText } from '../../../simulation/domain/targets/time-text.ts';
 import type { SimMs } from '../../../simulation/domain/units.ts';
@@ -12,7 +16,7 @@ import { namedAction } from '../../../simulation/replay/play/named-action.ts';
 import type { Moment, Moments } from '../moments.ts';
 import { playSolution, type PlayedAttempt } from '../play.ts';
 import type { DrillRun } from '../run.ts';
-import type { ComparedStep } from '../steps-taken.ts';
+import { type ComparedStep, rebuildText } from '../steps-taken.ts';
 import { comparedStepsOf } from '../verdict.ts';
 
 /** What a step does to one machine, or to none. */
@@ -28,7 +32,7 @@ const partsOf = ({ world }: DrillRun, steps: readonly ComparedStep[]): Part[] =>
       return action.vms.map((vm) => ({
         action: action.do,
         vm,
-        step: { ...step, text: step.text.replace(/: .*/, () => `: ${vm}`) },
+        step: { ...step, text: rebuildText({ ...action, vms: [vm] }) },
       }));
     // Restoring a machine to a chosen point is another way to order the same restore.
     return [
@@ -44,9 +48,6 @@ const backAt = ({ world }: DrillRun, name: string): SimMs => {
   const vm = named(world, 'vms', name);
   return !vm || vm.outage ? Infinity : Math.max(0, ...vm.pastOutages.map(({ to }) => to ?? 0));
 };
-
-const excess = (own: SimMs | null, runbook: SimMs | null): SimMs =>
-  runbook === null ? 0 : (own ?? Infinity) - runbook;
 
 const costText = ({ name, downtimeMs, lostWorkMs, runbook }: ComparedService): string | null => {
   const [late, lost] = [excess(downtimeMs, runbook.downtimeMs), excess(lostWorkMs, runbook.lostWorkMs)];

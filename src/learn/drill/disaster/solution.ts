@@ -26,10 +26,14 @@ const VERBS: Partial<Record<string, string>> = {
 };
 
 /** Unlike the console's plan, the words name every machine, because the learner takes the steps by hand. */
-const wordsOf = (world: World, steps: readonly PlanStep[], failsAt: SimMs): string[] =>
+const wordsOf = (
+  world: World,
+  steps: readonly PlanStep[],
+  { failsAt, takeoverMs }: Record<'failsAt' | 'takeoverMs', SimMs>,
+): string[] =>
   stagesOf(steps, { nameOf: nameIn(world) }).flatMap(({ steps: alike, text }) => {
     const [{ at, name, args }] = alike;
-    const when = at > failsAt ? `After ${spanText(at - failsAt)}` : 'At once';
+    const when = at > takeoverMs ? `After ${spanText(at - failsAt)}` : 'At once';
     if (!VERBS[name]) return `${when}: ${text}.`;
     const vms = alike.flatMap((it) => ('vms' in it.args ? it.args.vms : 'vm' in it.args ? it.args.vm : []));
     const point = 'point' in args && args.point > 0 ? ' to the last recovery point before the attack' : '';
@@ -72,7 +76,7 @@ export const solutionOf = (
   run.catchUp({ actions: actions.map(named), repairs: requests }, scenario.untilMs);
   const words = [
     ...(mended ? [`At once: Request the repair of ${strike.subject}.`] : []),
-    ...wordsOf(before, actions, failsAt),
+    ...wordsOf(before, actions, { failsAt, takeoverMs }),
   ];
   return {
     hidden,

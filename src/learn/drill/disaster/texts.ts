@@ -18,10 +18,10 @@ const EVENTS: Record<FailureKind, (subject: string | null) => string> = {
 
 const targetText = ({ name, allowed: { downtimeMs, lostWorkMs } }: RunbookService): string | [] => {
   const parts = [
-    downtimeMs !== null && `back within ${limitText(downtimeMs)}`,
-    lostWorkMs !== null && `at most ${limitText(lostWorkMs)} of work lost`,
+    downtimeMs !== null && `within ${limitText(downtimeMs)}`,
+    lostWorkMs !== null && `losing ${limitText(lostWorkMs)} of work at most`,
   ].filter(Boolean);
-  return parts.length > 0 ? `${name}: ${parts.join(', ')}.` : [];
+  return parts.length > 0 ? `${name} ${parts.join(', ')}` : [];
 };
 
 type Times = { at: string; failsAt: SimMs; takeoverMs: SimMs; waitMs: SimMs };
@@ -47,9 +47,7 @@ export const storyOf = (
     ]
       .filter(Boolean)
       .join(' '),
-    ...(targets.length > 0
-      ? [`The targets are these. ${targets.slice(0, MAX_TARGETS).join(' ')}${more}`]
-      : []),
+    ...(targets.length > 0 ? [`Targets: ${targets.slice(0, MAX_TARGETS).join('; ')}.${more}`] : []),
   ].join('\n\n');
 };
 

@@ -9,6 +9,7 @@ import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { recoveryEndsAt } from '../../../simulation/engine/manage/recovery/queues.ts';
 import { serviceOutagesIn } from '../../../simulation/replay/conditions/service-readings.ts';
 import type { DrillRun } from '../run.ts';
+import type { Drill } from '../../../simulation/domain/exercise/drill.ts';
 
 /** The learner waits for the answer after each step, so a long queue of restores takes several clicks. */
 const MAX_WORK = 5_000;
@@ -41,7 +42,16 @@ const endOf = (play: Rehearsal, isOver: () => boolean, by: () => SimMs): SimMs |
   return null;
 };
 
-const nextWait = ({ world, tally }: DrillRun): Wait | undefined => {
+/**
+ * Returns the times of the runbook's steps. A learner who waits for its decision to fail over must not skip to the new
+ * hardware instead. After an attack, each step follows the end of a job.
+ */
+const stepTimesOf = ({ disaster, variants }: Drill): SimMs[] =>
+  disaster!.runbook && disaster!.failure !== 'ransomware'
+    ? variants.flatMap(({ solution }) => solution.map(({ at }) => at))
+    : [];
+
+const nextWait = (drill: Drill, { world, tally }: DrillRun): Wait | undefined => {
   const play = new Rehearsal(world, new Set());
   const soon = world.now + TIMEOUT_MS;
   const [short, long, down] = [shortWorkIn(world), longWorkIn(world), [...play.downWithFiles]];
@@ -66,6 +76,7 @@ const nextWait = ({ world, tally }: DrillRun): Wait | undefined => {
     .map(({ name }) => serviceOutagesIn(world, tally, name).at(-1)?.at(-1)!.to ?? 0)
     .filter((to) => to > world.now && to < Infinity);
   const waits: Wait[] = [
+    ...stepTimesOf(drill).flatMap((to): Wait | [] => (to > world.now ? { to, awaited: 'step' } : [])),
     { to: workEnd ?? Infinity, awaited: long.size > 0 ? 'job' : 'startup' },
     { to: reconnected.length > 0 ? Math.max(...reconnected) : Infinity, awaited: 'startup' },
     ...[...tally.orders.values()].flatMap(({ order }): Wait | [] =>
@@ -78,9 +89,9 @@ const nextWait = ({ world, tally }: DrillRun): Wait | undefined => {
 const known = new WeakMap<DrillRun, { steps: number; event: number; wait: Wait | undefined }>();
 
 /** The answer holds until its time, or until the learner's next step. */
-export const waitIn = (run: DrillRun): Wait | undefined => {
+export const waitIn = (drill: Drill, run: DrillRun): Wait | undefined => {
   const [last, steps, { now, nextFact: event }] = [known.get(run), run.tally.orders.size, run.world];
   const holds = last?.steps === steps && (last.wait ? now < last.wait.to : last.event === event);
-  if (!holds) known.set(run, { steps, event, wait: nextWait(run) });
+  if (!holds) known.set(run, { steps, event, wait: nextWait(drill, run) });
   return known.get(run)!.wait;
 };

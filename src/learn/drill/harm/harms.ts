@@ -22,9 +22,10 @@ export const lastingHarmsIn = (run: DrillRun): Harm[] =>
  */
 export const harmsToSparedIn = (run: DrillRun): Harm[] => {
   const hit = new Set(run.handover.vms.flatMap(({ name, isServing }) => (isServing ? [] : name)));
-  return lastingHarmsIn(run).filter(
-    ({ id }) => id.startsWith('deleted ') || !hit.has(id.slice(id.indexOf(' ') + 1)),
-  );
+  return lastingHarmsIn(run).filter(({ id }) => {
+    const [kind, ...name] = id.split(' ');
+    return kind === 'deleted' || !hit.has(name.join(' '));
+  });
 };
 
 /** A task that allows one kind of harm to an object also allows these lesser kinds. */

@@ -29,7 +29,7 @@ export function SaveResult({ files }: { files: LazyFiles }) {
   const agenda = useAgenda();
   const isReported = useIsReported();
   const recorded = useEarlierScore(drill)?.score;
-  const save = async ({ identity, title, turn, debrief }: ShownDrill, learner: string) => {
+  const save = async ({ id, identity, title, turn, debrief, disaster }: ShownDrill, learner: string) => {
     const { scenario } = valueOrThrow(await link.ask('saved', { withState: false }));
     const result = await askTrainer('writeResult', [
       {
@@ -39,6 +39,7 @@ export function SaveResult({ files }: { files: LazyFiles }) {
         drill: { identity, title },
         score: recorded ?? debrief!.verdict.score,
         isEarlier: recorded !== undefined,
+        isDisaster: id === null && disaster !== undefined,
         attempts: turn + 1,
         attempt: debrief!.attempt,
         scenario,

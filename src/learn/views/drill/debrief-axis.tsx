@@ -7,6 +7,7 @@ import { Icon } from '../../../console/ui/controls/icons.tsx';
 import { useWidth } from '../../../console/ui/layout/use-width.ts';
 import { changeTimesIn, debriefMarksOf, MAX_TICKS, debriefScaleOf, type Mark } from './debrief-layout.ts';
 import { wordsIn } from './debrief-notes.ts';
+import { spanText } from '../../../simulation/domain/targets/time-text.ts';
 import './debrief-axis.css';
 
 type AxisProps = {
@@ -14,8 +15,19 @@ type AxisProps = {
   /** What the learner's lane is called. */
   name: string;
   start: SimMs;
+  /** The axis counts the time since a disaster at `start`, and compares with its runbook. */
+  isDisaster: boolean;
   end: SimMs;
   onShow: (at: SimMs) => void;
+};
+
+type Texts = { timeText: (at: SimMs) => string; model: string };
+
+const useTexts = ({ start, isDisaster }: Pick<AxisProps, 'start' | 'isDisaster'>): Texts => {
+  const timeText = useTimeText();
+  return isDisaster
+    ? { timeText: (at) => (at > start ? spanText(at - start) : '0'), model: 'Runbook' }
+    : { timeText, model: 'Solution' };
 };
 
 const LABELED_PARTS = 2;
@@ -50,10 +62,15 @@ const moveFocus = ({ key, currentTarget }: KeyboardEvent<HTMLElement>) => {
   marks[marks.indexOf(document.activeElement as HTMLButtonElement) + (MOVES[key] ?? NaN)]?.focus();
 };
 
-function MarkText({ mark: { flag, label } }: { mark: Pick<Mark, 'flag' | 'label'> }) {
+type CellMark = Pick<Mark, 'flag' | 'label' | 'isReturn'>;
+
+const classOf = ({ flag, isReturn }: CellMark): string =>
+  `debrief-mark${flag ? ' debrief-flag' : isReturn ? ' debrief-return' : ''}`;
+
+function MarkText({ mark: { flag, label, isReturn } }: { mark: CellMark }) {
   return (
     <>
-      <i>{flag?.number}</i>
+      <i>{isReturn ? <Icon name="check" size={12} /> : flag?.number}</i>
       {label && (
         <span>
           {label} {flag && <small>{flag.note}</small>}
@@ -63,8 +80,11 @@ function MarkText({ mark: { flag, label } }: { mark: Pick<Mark, 'flag' | 'label'
   );
 }
 
-function Marks({ marks, onShow }: { marks: Mark[]; onShow?: AxisProps['onShow'] }) {
-  const timeText = useTimeText();
+function Marks({
+  marks,
+  onShow,
+  timeText,
+}: { marks: Mark[]; onShow?: AxisProps['onShow'] } & Pick<Texts, 'timeText'>) {
   const Tag = onShow ? 'button' : 'span';
   return (
     <div
@@ -78,11 +98,11 @@ function Marks({ marks, onShow }: { marks: Mark[]; onShow?: AxisProps['onShow'] 
         })}
     >
       {marks.map((mark, index) => {
-        const tip = `${timeText(mark.at)} ${mark.text}`;
+        const tip = `${timeText(mark.at)} ${mark.isReturn ? 'Back: ' : ''}${mark.text}`;
         return (
           <Tag
             key={index}
-            className={mark.flag ? 'debrief-mark debrief-flag' : 'debrief-mark'}
+            className={classOf(mark)}
             data-flipped={mark.isFlipped || undefined}
             style={placed({ at: mark.place, row: mark.row })}
             title={tip}
@@ -107,10 +127,12 @@ function LaneName({ name, lane }: { name: string; lane: Lane }) {
   );
 }
 
-type BarProps = { lane: Lane; placeOf: (at: SimMs) => number; width: number; end: SimMs };
+type BarProps = { lane: Lane; placeOf: (at: SimMs) => number; width: number; end: SimMs } & Pick<
+  Texts,
+  'timeText'
+>;
 
-function Bar({ lane: { parts }, placeOf, width, end }: BarProps) {
-  const timeText = useTimeText();
+function Bar({ lane: { parts }, placeOf, width, end, timeText }: BarProps) {
   const last = parts.at(-1);
   return (
     <div className="debrief-bar">
@@ -141,21 +163,21 @@ function Bar({ lane: { parts }, placeOf, width, end }: BarProps) {
 }
 
 /** `words` limits the labels of the steps without a flag. */
-export function Axis({ review, name, start, end, onShow, words }: AxisProps & { words: number }) {
-  const timeText = useTimeText();
+export function Axis({ review, name, start, isDisaster, end, onShow, words }: AxisProps & { words: number }) {
+  const { timeText, model } = useTexts({ start, isDisaster });
   const [width, ref] = useWidth(980);
   const { placeOf, ticks, skips } = debriefScaleOf(changeTimesIn(review, start, end));
   const marks = debriefMarksOf(review, { placeOf, width, words });
   const { own, solution, limit } = review;
-  const digits = ticks.every((at) => at % MINUTE === 0) ? 'hh:mm'.length : undefined;
+  const digits = !isDisaster && ticks.every((at) => at % MINUTE === 0) ? 'hh:mm'.length : undefined;
   return (
     <section className="debrief-axis" aria-label="The attempt and the solution">
-      <Marks marks={marks.own} onShow={onShow} />
+      <Marks marks={marks.own} {...{ onShow, timeText }} />
       <LaneName name={name} lane={own} />
-      <Bar lane={own} placeOf={placeOf} width={width} end={end} />
-      <LaneName name="Solution" lane={solution} />
-      <Bar lane={solution} placeOf={placeOf} width={width} end={end} />
-      <Marks marks={marks.solution} />
+      <Bar lane={own} {...{ placeOf, width, end, timeText }} />
+      <LaneName name={model} lane={solution} />
+      <Bar lane={solution} {...{ placeOf, width, end, timeText }} />
+      <Marks marks={marks.solution} timeText={timeText} />
       <div className="debrief-ticks" ref={ref} style={placed({ rows: rowsOf(marks.solution) })}>
         {ticks.map((at) => (
           <time key={at} style={placed({ at: placeOf(at) })}>
@@ -179,7 +201,7 @@ function Cell({
 }: {
   lane: Lane;
   at: SimMs;
-  marks: Pick<Mark, 'flag' | 'label'>[];
+  marks: CellMark[];
   onShow?: AxisProps['onShow'];
 }) {
   const part = lane.parts.find(({ from, to }) => from <= at && at < to);
@@ -187,11 +209,7 @@ function Cell({
   return (
     <td data-kind={part?.kind}>
       {marks.map((mark, index) => (
-        <Tag
-          key={index}
-          className={mark.flag ? 'debrief-mark debrief-flag' : 'debrief-mark'}
-          onClick={onShow && (() => onShow(at))}
-        >
+        <Tag key={index} className={classOf(mark)} onClick={onShow && (() => onShow(at))}>
           <MarkText mark={mark} />
         </Tag>
       ))}
@@ -202,11 +220,13 @@ function Cell({
   );
 }
 
-export function DownwardAxis({ review, name, start, end, onShow }: AxisProps) {
-  const timeText = useTimeText();
+export function DownwardAxis({ review, name, start, isDisaster, end, onShow }: AxisProps) {
+  const { timeText, model } = useTexts({ start, isDisaster });
   const { own, solution, flags, limit } = review;
-  const stepsAt = ({ steps }: Lane, at: SimMs) =>
-    steps.flatMap((step) => (step.at === at ? { label: step.text } : []));
+  const stepsAt = ({ steps, returns = [] }: Lane, at: SimMs) =>
+    [...returns, ...steps].flatMap((step) =>
+      step.at === at ? { label: step.text, isReturn: returns.includes(step) } : [],
+    );
   const flagsAt = (at: SimMs) =>
     flags.flatMap(({ text, note, ...flag }, index) =>
       flag.at === at ? { label: text, flag: { number: index + 1, note } } : [],
@@ -220,7 +240,7 @@ export function DownwardAxis({ review, name, start, end, onShow }: AxisProps) {
             <LaneName name={name} lane={own} />
           </th>
           <th>
-            <LaneName name="Solution" lane={solution} />
+            <LaneName name={model} lane={solution} />
           </th>
         </tr>
       </thead>

@@ -5,6 +5,9 @@ import {
   takenStepText,
   type DrillVerdict,
   type VerdictRow,
+  shortfallOf,
+  type ComparedService,
+  type ServiceFigures,
 } from '../../../simulation/domain/exercise/attempt.ts';
 import type { SimMs } from '../../../simulation/domain/units.ts';
 import { useClockText } from '../../../console/store/clock.ts';
@@ -12,6 +15,8 @@ import { LinkButton } from '../../../console/ui/controls/link-button.tsx';
 import { StatusShape } from '../../../console/ui/controls/status-badge.tsx';
 import { Marked, Prose } from '../prose.tsx';
 import type { Note } from './debrief-notes.ts';
+import { GRACE_MS } from '../../../simulation/domain/exercise/drill.ts';
+import { spanText } from '../../../simulation/domain/targets/time-text.ts';
 
 type TopicProps = { title: string; isDangerous?: boolean | undefined; link?: ReactNode; children: ReactNode };
 
@@ -26,6 +31,61 @@ export function Topic({ title, isDangerous, link, children }: TopicProps) {
       </div>
       {children}
     </section>
+  );
+}
+
+const figuresText = ({ downtimeMs, lostWorkMs }: ServiceFigures): string => {
+  if (lostWorkMs === null) return 'No copy';
+  const time = downtimeMs === null ? 'Still down' : downtimeMs === 0 ? 'No downtime' : spanText(downtimeMs);
+  return lostWorkMs > 0 ? `${time}, loses ${spanText(lostWorkMs)}` : time;
+};
+
+/** Compares the services with the runbook. With `max`, only those that differ most are listed. */
+export function Services({
+  services,
+  name,
+  max,
+  link,
+}: {
+  services: ComparedService[];
+  name: string;
+  max?: number;
+  link?: ReactNode;
+}) {
+  const worst = services
+    .toSorted((a, b) => (shortfallOf(b) > shortfallOf(a) ? 1 : shortfallOf(b) < shortfallOf(a) ? -1 : 0))
+    .slice(0, max);
+  return (
+    <Topic
+      title={worst.length < services.length ? `${worst.length} of ${services.length} services` : 'Services'}
+      link={link}
+    >
+      <table className="debrief-services">
+        <thead>
+          <tr>
+            <td />
+            <th>{name}</th>
+            <th>Runbook</th>
+          </tr>
+        </thead>
+        <tbody>
+          {services
+            .filter((it) => worst.includes(it))
+            .map((it) => (
+              <tr key={it.name}>
+                <th scope="row">{it.name}</th>
+                <td>
+                  {shortfallOf(it) > GRACE_MS && (
+                    <StatusShape status="error" title="Worse than the runbook" />
+                  )}{' '}
+                  {figuresText(it)}
+                </td>
+                <td>{figuresText(it.runbook)}</td>
+              </tr>
+            ))}
+        </tbody>
+      </table>
+    </Topic>
   );
 }
 
@@ -48,9 +108,9 @@ function Row({ text, points, of, reason }: VerdictRow) {
   );
 }
 
-type DetailsProps = { verdict: DrillVerdict; notes: Note[]; onShow: (at: SimMs) => void };
+type DetailsProps = { name: string; verdict: DrillVerdict; notes: Note[]; onShow: (at: SimMs) => void };
 
-export function Details({ verdict, notes, onShow }: DetailsProps) {
+export function Details({ name, verdict, notes, onShow }: DetailsProps) {
   const clockText = useClockText();
   const { cause, missed, rows, steps, remaining = [], applications = [], alternatives = [] } = verdict;
   const texts = [
@@ -68,6 +128,7 @@ export function Details({ verdict, notes, onShow }: DetailsProps) {
   return (
     <div className="debrief-columns">
       <div>
+        {verdict.services?.length ? <Services services={verdict.services} name={name} /> : null}
         {texts.map(({ text, ...topic }, index) => (
           <Topic key={index} {...topic}>
             <Prose text={text} />

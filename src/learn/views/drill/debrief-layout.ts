@@ -1,6 +1,6 @@
 /** Lays out the debrief's axis: where each time stands, and which labels have room. Places run from 0 to 1. */
 import type { Lane, LaneStep, Review } from '../../../simulation/domain/exercise/review.ts';
-import { HOUR, MINUTE, SECOND, type SimMs } from '../../../simulation/domain/units.ts';
+import { DAY, HOUR, MINUTE, SECOND, type SimMs } from '../../../simulation/domain/units.ts';
 import { sum } from '../../../lib/format/numbers.ts';
 import { wordsIn } from './debrief-notes.ts';
 
@@ -10,13 +10,22 @@ const TICK_STEPS = [10 * SECOND, 30 * SECOND, ...[1, 2, 5, 10, 15, 30].map((n) =
 export const MAX_TICKS = 7;
 const PX = { character: 7.4, mark: 28, apart: 24 };
 /** A flag takes two rows. */
-const ROWS = { own: 6, solution: 2 };
+const ROWS = { own: 6, solution: 2, withReturns: 3 };
 
 /** Returns the times at which something changes in either lane, in order. The end of the drill is no change. */
 export const changeTimesIn = ({ own, solution, flags, limit }: Review, start: SimMs, end: SimMs): SimMs[] => {
   const times = [
     ...[...own.parts, ...solution.parts].flatMap(({ from, to }) => (to < end ? [from, to] : from)),
-    ...[...own.steps, ...solution.steps, ...flags, limit ?? []].flat().map(({ at }) => at),
+    ...[
+      ...own.steps,
+      ...solution.steps,
+      ...(own.returns ?? []),
+      ...(solution.returns ?? []),
+      ...flags,
+      limit ?? [],
+    ]
+      .flat()
+      .map(({ at }) => at),
   ];
   return [...new Set([start, ...times])].toSorted((a, b) => a - b);
 };
@@ -39,7 +48,7 @@ export const debriefScaleOf = (changes: readonly SimMs[]) => {
       ? 1
       : (LAST * sum(gaps.map(({ from, ms, shown }) => shown * Math.min(1, Math.max(0, at - from) / ms)))) /
         total;
-  const step = TICK_STEPS.find((ms) => total / ms < MAX_TICKS) ?? 6 * HOUR;
+  const step = TICK_STEPS.find((ms) => total / ms < MAX_TICKS) ?? (total < 2 * DAY ? 6 * HOUR : DAY);
   const ticks = [changes[0]];
   for (const { from, ms, shown } of gaps) {
     const first = shown < ms ? from + ms : Math.ceil(from / step) * step;
@@ -56,12 +65,14 @@ export type Mark = LaneStep & {
   row: number;
   label?: string | undefined;
   isFlipped?: boolean;
+  /** It marks services that are back. */
+  isReturn?: boolean;
   flag?: { number: number; note: string };
 };
 
 type Room = { placeOf: (at: SimMs) => number; width: number; words: number };
 
-const pinsOf = ({ steps }: Lane, { placeOf, width }: Room): Mark[] => {
+const pinsOf = (steps: readonly LaneStep[], { placeOf, width }: Room, noun = 'steps'): Mark[] => {
   const groups: LaneStep[][] = [];
   for (const step of steps) {
     const last = groups.at(-1);
@@ -73,18 +84,23 @@ const pinsOf = ({ steps }: Lane, { placeOf, width }: Room): Mark[] => {
     place: placeOf(group[0].at),
     row: 0,
     text: group.map(({ text }) => text).join('\n'),
-    label: group.length > 1 ? `${group.length} steps` : group[0].text,
+    label: group.length > 1 ? `${group.length} ${noun}` : group[0].text,
   }));
 };
 
-/** Gives each mark the lowest row in which its label covers nothing. Flags come first; a pin without room loses its label. */
+const marksOf = ({ steps, returns = [] }: Lane, room: Room): Mark[] => [
+  ...pinsOf(steps, room),
+  ...pinsOf(returns, room, 'services').map((mark) => ({ ...mark, isReturn: true })),
+];
+
+/** Gives each mark the lowest row in which its label covers nothing. Flags come first, then returns; a pin without room loses its label. */
 const stacked = (marks: readonly Mark[], rows: number, { width, words }: Room): Mark[] => {
   const taken: { from: number; to: number; low: number; high: number }[] = [];
   const isFree = (from: number, to: number, low: number, high: number) =>
     taken.every((box) => box.to <= from || box.from >= to || box.high < low || box.low > high);
   let left = words;
   const place = (mark: Mark): Mark => {
-    const { label = '', flag } = mark;
+    const { label = '', flag, isReturn } = mark;
     const x = mark.place * width;
     const length = PX.mark + PX.character * Math.max(label.length, flag?.note.length ?? 0);
     const isFlipped = x + length > width && x > width / 2;
@@ -92,7 +108,8 @@ const stacked = (marks: readonly Mark[], rows: number, { width, words }: Room): 
     const height = flag ? 1 : 0;
     const lowest = (a: number, b: number, last: number) =>
       Array.from({ length: last }, (_, index) => index).find((index) => isFree(a, b, index, index + height));
-    const row = flag || wordsIn(label) <= left ? lowest(from, to, flag ? 2 * rows : rows) : undefined;
+    const row =
+      flag || isReturn || wordsIn(label) <= left ? lowest(from, to, flag ? 2 * rows : rows) : undefined;
     if (row === undefined) {
       const [a, b] = [x - PX.apart / 2, x + PX.apart / 2];
       const low = lowest(a, b, 2 * rows) ?? 0;
@@ -104,7 +121,7 @@ const stacked = (marks: readonly Mark[], rows: number, { width, words }: Room): 
     return { ...mark, row, isFlipped };
   };
   // From right to left, so that a label passes above the later marks.
-  const order = marks.toReversed().toSorted((a, b) => +!a.flag - +!b.flag);
+  const order = marks.toReversed().toSorted((a, b) => +!a.flag - +!b.flag || +!a.isReturn - +!b.isReturn);
   return order
     .map(place)
     .toReversed()
@@ -116,7 +133,7 @@ export const debriefMarksOf = (
   { own, solution, flags }: Review,
   room: Room,
 ): Record<'own' | 'solution', Mark[]> => {
-  const below = stacked(pinsOf(solution, room), ROWS.solution, room);
+  const below = stacked(marksOf(solution, room), solution.returns ? ROWS.withReturns : ROWS.solution, room);
   const words = room.words - wordsIn(...below.map(({ label }) => label));
   const flagged = flags.map(({ at, text, note }, index): Mark => ({
     at,
@@ -126,5 +143,5 @@ export const debriefMarksOf = (
     row: 0,
     flag: { number: index + 1, note },
   }));
-  return { own: stacked([...flagged, ...pinsOf(own, room)], ROWS.own, { ...room, words }), solution: below };
+  return { own: stacked([...flagged, ...marksOf(own, room)], ROWS.own, { ...room, words }), solution: below };
 };

@@ -20,13 +20,15 @@ import { useMedia } from '../../../console/ui/layout/use-media.ts';
 import { useProgress } from '../progress-store.ts';
 import { Marked, Prose } from '../prose.tsx';
 import { Axis, DownwardAxis, wordsOfAxis } from './debrief-axis.tsx';
-import { Details, Topic } from './debrief-details.tsx';
+import { Details, Topic, Services } from './debrief-details.tsx';
 import { debriefNotesOf, shortenedNotes, wordsIn } from './debrief-notes.ts';
 import { useEarlierScore } from './earlier-score.ts';
 import './debrief.css';
 
 /** The words of the first page: in all, of its fixed labels and buttons, of its notes at most, and for steps. */
 const WORDS = { all: 200, fixed: 39, notes: 64, steps: 16 };
+
+const MAX_SERVICES = 4;
 
 const NOT_RECORDED = 'Practice, not recorded';
 
@@ -105,7 +107,18 @@ function Head({ drill, debrief: { verdict }, review, onClose }: PageProps & { on
 function Summary({ drill, debrief, review, next, onShow, onMore }: PageProps & { onMore: () => void }) {
   const isNarrow = useMedia('(max-width: 899.98px)');
   const { lead, lost } = review;
-  const axis = { review, name: drill.learner ?? 'You', start: drill.takeoverMs, end: drill.endMs, onShow };
+  const axis = {
+    review,
+    name: drill.learner ?? 'You',
+    start: drill.disaster?.at ?? drill.takeoverMs,
+    isDisaster: drill.disaster !== undefined,
+    end: drill.endMs,
+    onShow,
+  };
+  const { services = [], mistakes } = debrief.verdict;
+  const more = <LinkButton onClick={onMore}>Read more</LinkButton>;
+  // After a disaster, the services take the place of the notes, unless the author has feedback.
+  const hasTable = services.length > 0 && mistakes.length === 0 && lead.kind !== 'answer';
   const left =
     WORDS.all -
     WORDS.fixed -
@@ -116,7 +129,7 @@ function Summary({ drill, debrief, review, next, onShow, onMore }: PageProps & {
       next.label,
       ...lost.map(({ text, points }) => `${text} ${points}`),
     );
-  const all = debriefNotesOf(debrief, lead.row);
+  const all = hasTable ? [] : debriefNotesOf(debrief, lead.row);
   // The labels of steps give way to the first note, but not to the others.
   const room = Math.max(left - WORDS.steps, wordsIn(all.at(0)?.title, all.at(0)?.text));
   const notes = shortenedNotes(all, Math.min(left, room, WORDS.notes));
@@ -126,12 +139,9 @@ function Summary({ drill, debrief, review, next, onShow, onMore }: PageProps & {
       {isNarrow ? <DownwardAxis {...axis} /> : <Axis {...axis} words={words} />}
       <div className="debrief-columns">
         <div>
+          {hasTable && <Services services={services} name={axis.name} max={MAX_SERVICES} link={more} />}
           {notes.map(({ text, ...topic }, index) => (
-            <Topic
-              key={index}
-              {...topic}
-              link={index === 0 && <LinkButton onClick={onMore}>Read more</LinkButton>}
-            >
+            <Topic key={index} {...topic} link={index === 0 && more}>
               {text && <Prose text={text} />}
             </Topic>
           ))}
@@ -189,7 +199,7 @@ function Buttons({
       </div>
       {children}
       <Button icon="play" onClick={() => onRequest({ kind: 'solution' })}>
-        Play the solution
+        Play the {drill.disaster ? 'runbook' : 'solution'}
       </Button>
       {isOwn ? (
         <Button look={lookIf(!passed && retryAt === null)} onClick={onAgain}>
@@ -259,7 +269,12 @@ export function Debrief({ notice, children, ...given }: DebriefProps) {
           )}
           {page === 'summary' && <Summary {...props} onMore={() => setPage('details')} />}
           {page === 'details' && (
-            <Details verdict={debrief.verdict} notes={debriefNotesOf(debrief)} onShow={onShow} />
+            <Details
+              name={drill.learner ?? 'You'}
+              verdict={debrief.verdict}
+              notes={debriefNotesOf(debrief)}
+              onShow={onShow}
+            />
           )}
           {page === 'save' && <Topic title="Only if a trainer asks for your result">{children}</Topic>}
         </div>

@@ -13,6 +13,7 @@ import { Debrief } from './debrief.tsx';
 import { useEarlierScore } from './earlier-score.ts';
 import { DrillNews } from './news.tsx';
 import { Solution } from './solution.tsx';
+import type { RecoveryTools } from './texts/recovery-steps.ts';
 import './drill.css';
 
 type DrillPanelProps = {
@@ -22,12 +23,13 @@ type DrillPanelProps = {
   /** The button that leads the learner on after the debrief. */
   next: { label: string; run: () => void };
   onLeave: () => void;
+  onOpen: RecoveryTools['onOpen'];
   notice?: ReactNode;
   /** The form that saves the result for a trainer. */
   children?: ReactNode;
 };
 
-export function DrillPanel({ drill, onShow, next, onLeave, notice, children }: DrillPanelProps) {
+export function DrillPanel({ drill, onShow, next, onLeave, onOpen, notice, children }: DrillPanelProps) {
   const { phase, isRetry, learner, debrief } = drill;
   const id = drill.id ?? drill.identity;
   const runAction = useExerciseRequest();
@@ -90,7 +92,7 @@ export function DrillPanel({ drill, onShow, next, onLeave, notice, children }: D
           )}
         </LearnPanel>
       ) : (
-        <Board drill={drill} on={confirmed} />
+        <Board drill={drill} on={confirmed} onOpen={onOpen} />
       )}
       <DrillNews drill={drill} />
     </>

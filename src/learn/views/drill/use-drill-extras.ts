@@ -4,19 +4,23 @@ import { useExerciseRequest } from '../../../console/api-hooks/exercise.ts';
 import { useFilledExtras, type ObjectExtras } from '../../../console/components/picture/object-extras.tsx';
 import { allMenus, cardGroupsOn, menusOn, useDrillOffers } from './texts/request-actions.ts';
 import { tagOn } from './texts/tags.ts';
+import { failoverOn, useRecoverySteps, type RecoveryTools } from './texts/recovery-steps.ts';
+import { useRunAction } from '../../../console/api-hooks/run-action.tsx';
 
-export const useDrillExtras = (): void => {
+export const useDrillExtras = (onOpen: RecoveryTools['onOpen']): void => {
+  const steps = useRecoverySteps();
+  const run = useRunAction();
   const offers = useDrillOffers();
   const send = useExerciseRequest();
   const extras = useMemo(
     (): ObjectExtras | null =>
       offers && {
-        menusOn: (id) => menusOn(offers, id, send),
-        cardGroupsOn: (id) => cardGroupsOn(offers, id, send),
+        menusOn: (id) => [...failoverOn(steps, { run, onOpen }, id), ...menusOn(offers, id, send)],
+        cardGroupsOn: (id) => [...failoverOn(steps, { run, onOpen }, id), ...cardGroupsOn(offers, id, send)],
         all: () => allMenus(offers, send, true),
         tagOn,
       },
-    [offers, send],
+    [offers, send, steps, run, onOpen],
   );
   useFilledExtras(extras);
 };

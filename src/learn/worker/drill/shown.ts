@@ -27,6 +27,8 @@ import { phaseOf } from './rules.ts';
 import { playedIn } from './steps.ts';
 import { needsEvidence } from '../../drill/essentials.ts';
 import { EMPTY_RUNBOOK, type OwnStep } from '../../../simulation/domain/runbook/runbook.ts';
+import { presentServices } from '../../../simulation/engine/business/services/defined.ts';
+import { vmsOfMember } from '../../../simulation/engine/answers/recovery/rebuild-order.ts';
 
 const questionsOf = ({ drill, turn, attempt }: DrillSession): ShownDrill['questions'] =>
   drill.questions.map((question, index) => ({
@@ -67,7 +69,10 @@ const kindsOf = (drill: Drill): EvidenceKind[] =>
   EVIDENCE_KINDS.filter((kind) => drill.seat ?? (needsEvidence(drill) && kind !== 'call'));
 
 /** The user's own steps stay in the datacenter, where neutral names replace them. */
-const disasterOf = ({ drill: { disaster, scenario, variants }, attempt }: DrillSession): ShownDisaster => {
+const disasterOf = (
+  { drill: { disaster, scenario, variants }, attempt }: DrillSession,
+  { world }: DrillRun,
+): ShownDisaster => {
   const { failure, at, runbook } = disaster!;
   const { steps, contacts } = scenario.runbook ?? EMPTY_RUNBOOK;
   const own = (timing: OwnStep['timing'], when: string) =>
@@ -85,6 +90,10 @@ const disasterOf = ({ drill: { disaster, scenario, variants }, attempt }: DrillS
   return {
     failure,
     at,
+    services: presentServices(world).map(({ name, machines }) => ({
+      name,
+      vms: machines.flatMap((it) => vmsOfMember(world, it)),
+    })),
     steps: runbook ? all : [],
     contacts: contacts.flatMap(({ name, phone }) => (phone ? `${name}: ${phone}` : [])),
   };
@@ -139,7 +148,7 @@ export const shownDrill = (
     ),
     evidenceKinds: kindsOf(drill),
     evidence: evidenceOf(drillSession, now, played),
-    ...(drill.disaster && { disaster: disasterOf(drillSession) }),
+    ...(drill.disaster && { disaster: disasterOf(drillSession, played) }),
     seat: drill.seat ? { ...drill.seat, isCutOff: drillSession.isCutOff === true } : null,
     ...(phase === 'debrief' || phase === 'solution'
       ? endingOf(drillSession)

@@ -65,6 +65,8 @@ export type Play = {
   steps: PlayedStep[];
   /** The machines that hold work, and of which no copy survives. */
   withoutCopy: string[];
+  /** No service comes back with its work, so there is nothing to practice. */
+  isHopeless?: true;
   /** By the `key` of each row of `copies`. */
   fates: Record<string, CopyFate>;
 };

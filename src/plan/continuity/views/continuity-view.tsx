@@ -32,12 +32,24 @@ type Props = Pick<ViewProps, 'tab' | 'onTab' | 'goTo'> & {
   onSetup: (start: SetupStart) => void;
   onReport: () => void;
   onAgenda: () => void;
+  onPractice?: ((setup: Scenario, strike: Strike) => void) | undefined;
   onPresent: (continuity: { table: Continuity; setup: Scenario }) => void;
 };
 
 type PagesProps = Props & { table: Continuity; setup: Scenario; onFigures: () => void };
 
-function Pages({ table, setup, tab, onTab, goTo, source, drawWatched, onSetup, onFigures }: PagesProps) {
+function Pages({
+  table,
+  setup,
+  tab,
+  onTab,
+  goTo,
+  source,
+  drawWatched,
+  onSetup,
+  onPractice,
+  onFigures,
+}: PagesProps) {
   const edit = useRunbookEdits(source);
   const [isWatching, setWatching] = useState(false);
   const strike = strikeAt(tab, table);
@@ -62,6 +74,7 @@ function Pages({ table, setup, tab, onTab, goTo, source, drawWatched, onSetup, o
       <RunbookPage
         {...{ table, strike, edit, onOpen, onPurchase, onFigures }}
         own={setup.runbook}
+        onPractice={onPractice && (() => onPractice(setup, strike))}
         onWatch={() => setWatching(true)}
         onTests={() => onSetup({ section: 'protection' })}
       />

@@ -17,6 +17,7 @@ import { assumptionsFold, testsFold } from './fold-contents.tsx';
 import { OwnStepDialog } from './own-step-dialog.tsx';
 import { RunbookTable } from './runbook-table.tsx';
 import type { EditRunbook } from './use-runbook-edits.ts';
+import { playIn } from '../model/cause.ts';
 import './runbook.css';
 
 type Props = {
@@ -27,6 +28,7 @@ type Props = {
   /** Null returns to the table. A strike without a subject stands for the worst of its kind. */
   onOpen: (strike: Strike | null) => void;
   onWatch: () => void;
+  onPractice: (() => void) | undefined;
   onPurchase: (purchase: Purchase) => void;
   onFigures: () => void;
   onTests: () => void;
@@ -77,11 +79,13 @@ export function RunbookPage({
   edit,
   onOpen,
   onWatch,
+  onPractice,
   onPurchase,
   onFigures,
   onTests,
 }: Props) {
   const runbook = runbookOf(table, strike, own);
+  const { isHopeless } = playIn(table, strike);
   const strikes = table.columns[strike.failure]!.plays.map((play) => play.strike);
   /** The own step whose dialog is open. An index of null adds one. */
   const [changing, setChanging] = useState<{ index: number | null } | null>(null);
@@ -90,9 +94,17 @@ export function RunbookPage({
       <PlanHeadline
         sentence={runbook.headline}
         button={
-          <Button look="primary" icon="play" onClick={onWatch}>
-            Watch it
-          </Button>
+          <div className="planning-buttons">
+            {onPractice &&
+              (isHopeless ? (
+                <small className="ui-muted">No way back, so nothing to practice</small>
+              ) : (
+                <Button onClick={onPractice}>Practice it</Button>
+              ))}
+            <Button look="primary" icon="play" onClick={onWatch}>
+              Watch it
+            </Button>
+          </div>
         }
       >
         {runbook.cause}

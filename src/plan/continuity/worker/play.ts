@@ -5,7 +5,7 @@ import type { ServiceRow } from '../../../simulation/domain/runbook/judge.ts';
 import { fatesIn } from './copies.ts';
 import type { StagedFailure } from '../../../simulation/replay/play/failures/stage.ts';
 import { readRecovery } from './steps.ts';
-import { playStaged } from '../../../simulation/replay/play/failures/course.ts';
+import { playStaged, hopelessIn } from '../../../simulation/replay/play/failures/course.ts';
 
 export const playFailure = (world: World, failure: StagedFailure, rows: readonly ServiceRow[]): Play => {
   const result = playStaged(world, failure);
@@ -22,6 +22,7 @@ export const playFailure = (world: World, failure: StagedFailure, rows: readonly
     }),
     steps,
     withoutCopy: machines.flatMap(({ vm, lostWorkMs }) => (lostWorkMs === null ? world.vms[vm].name : [])),
+    ...(hopelessIn(world, result.outcome, rows).length > 0 && { isHopeless: true }),
     fates: fatesIn(world, copies),
   };
 };

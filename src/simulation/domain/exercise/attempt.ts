@@ -105,6 +105,13 @@ export type ServiceFigures = { downtimeMs: SimMs | null; lostWorkMs: SimMs | nul
 
 export type ComparedService = ServiceFigures & { name: string; runbook: ServiceFigures };
 
+/** Returns by how much a figure exceeds the runbook's; Infinity if only the learner's is null. */
+export const excess = (own: SimMs | null, runbook: SimMs | null): SimMs =>
+  runbook === null ? 0 : (own ?? Infinity) - runbook;
+
+export const shortfallOf = ({ downtimeMs, lostWorkMs, runbook }: ComparedService): SimMs =>
+  Math.max(0, excess(downtimeMs, runbook.downtimeMs), excess(lostWorkMs, runbook.lostWorkMs));
+
 export type DrillVerdict = {
   score: number;
   passed: boolean;

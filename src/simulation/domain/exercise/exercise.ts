@@ -9,6 +9,7 @@ import type { EvidenceKind, Inquiry, ShownEvidence } from './evidence.ts';
 import type { DrillForecast } from './drill-forecast.ts';
 import type { Review } from './review.ts';
 import type { Seat } from './seat.ts';
+import type { VmId } from '../ids.ts';
 
 /** `helped`: the steps completed by "Do it for me". */
 export type LessonPosition = {
@@ -90,8 +91,14 @@ type PublishedDrill = DrillCard &
     debrief: Debrief | null;
   };
 
-/** `steps` is the runbook in words, and empty if the drill withholds it. `contacts` has names with their phone numbers. */
-export type ShownDisaster = Omit<KnownDisaster, 'runbook'> & { steps: string[]; contacts: string[] };
+export type ShownDisaster = Omit<KnownDisaster, 'runbook'> & {
+  /** The runbook in words; empty if the drill withholds it. */
+  steps: string[];
+  /** Names with their phone numbers. */
+  contacts: string[];
+  /** The machines of each service, so that a large datacenter can be recovered by service. */
+  services: { name: string; vms: VmId[] }[];
+};
 
 /** Frames also carry what only the console draws. `review` comes with the debrief, and `earlier` with one whose attempt was scored by other rules. */
 export type ShownDrill = PublishedDrill & {

@@ -4,14 +4,14 @@ import { Desk, type DeskProps } from './desk.tsx';
 import { Ticket } from './ticket.tsx';
 import './board.css';
 
-export function Board({ drill, on }: Omit<DeskProps, 'isBelow'>) {
+export function Board({ drill, on, onOpen }: Omit<DeskProps, 'isBelow'>) {
   const isBelow = useBesideConsole('drill');
   return (
     <aside className="learn-panel board" aria-label={drill.title}>
       {drill.phase === 'briefing' ? (
         <Ticket drill={drill} onLeave={on.leave} />
       ) : (
-        <Desk {...{ drill, isBelow, on }} />
+        <Desk {...{ drill, isBelow, on, onOpen }} />
       )}
     </aside>
   );

@@ -61,13 +61,15 @@ function BeforeFinishing({ drill }: { drill: ShownDrill }) {
       {open.map((text) => (
         <Caution key={text} text={text} />
       ))}
-      {drill.repairs.length + drill.work.length > 0 && (
+      {!drill.disaster && drill.repairs.length + drill.work.length > 0 && (
         <p>To pass, every fault that can be repaired must be repaired, even if everything runs again.</p>
       )}
-      <p>
-        Unless the task needs it, leaving a paused node, a weakened setting or a checkpoint behind fails the
-        drill.
-      </p>
+      {!drill.disaster && (
+        <p>
+          Unless the task needs it, leaving a paused node, a weakened setting or a checkpoint behind fails the
+          drill.
+        </p>
+      )}
     </>
   );
 }

@@ -24,6 +24,7 @@ import { DrillQuestions } from './questions.tsx';
 import { Rules } from './rules.tsx';
 import { TicketText } from './ticket.tsx';
 import { Requests, Steps } from './tools.tsx';
+import type { RecoveryTools } from '../texts/recovery-steps.ts';
 
 export type DeskProps = {
   drill: ShownDrill;
@@ -31,6 +32,7 @@ export type DeskProps = {
   isBelow: boolean;
   /** Ends the attempt. */
   on: Record<ConfirmationKind, () => void>;
+  onOpen: RecoveryTools['onOpen'];
 };
 
 const MIN_LOG_HEIGHT = 96;
@@ -68,7 +70,7 @@ const questionsText = (drill: ShownDrill): string =>
     : `${formatQuantity(drill.questions.length, 'question')} answered`;
 
 type DeskDialog = ConfirmationKind | 'ticket' | 'rules';
-type OpenedProps = Omit<DeskProps, 'isBelow'> & { opened: DeskDialog; onClose: () => void };
+type OpenedProps = Pick<DeskProps, 'drill' | 'on'> & { opened: DeskDialog; onClose: () => void };
 
 function Opened({ opened, drill, on, onClose }: OpenedProps) {
   if (opened !== 'ticket' && opened !== 'rules')
@@ -90,7 +92,7 @@ function Opened({ opened, drill, on, onClose }: OpenedProps) {
   );
 }
 
-export function Desk({ drill, isBelow, on }: DeskProps) {
+export function Desk({ drill, isBelow, on, onOpen }: DeskProps) {
   const { outlook, phase } = drill;
   const [opened, open] = useState<DeskDialog | null>(null);
   const [isAnswering, setAnswering] = useState(false);
@@ -178,7 +180,7 @@ export function Desk({ drill, isBelow, on }: DeskProps) {
         )}
         {isRunning ? (
           <>
-            <Requests drill={drill} />
+            <Requests drill={drill} onOpen={onOpen} />
             <Steps
               next={nextStepOf(drill, hasActed, work)}
               on={{ again: () => open('again'), answer: ask, finish: () => open('finish') }}

@@ -8,6 +8,7 @@ import {
   PASSING_SCORE,
   GUESS_PRICE,
   LEVELS,
+  GRACE_MS,
 } from '../../../../simulation/domain/exercise/drill.ts';
 import type { ShownDrill } from '../../../../simulation/domain/exercise/exercise.ts';
 import { listed } from '../../../../simulation/domain/text/listed.ts';
@@ -17,7 +18,7 @@ import { useClockText } from '../../../../console/store/clock.ts';
 import { useDatacenter } from '../../../../console/store/hooks.tsx';
 import { Marked } from '../../prose.tsx';
 
-function Counted({ title, rows }: { title: string; rows: { text: string; points?: number }[] }) {
+export function Counted({ title, rows }: { title: string; rows: { text: string; points?: number }[] }) {
   if (rows.length === 0) return null;
   return (
     <section className="desk-rules">
@@ -37,15 +38,15 @@ function Counted({ title, rows }: { title: string; rows: { text: string; points?
 }
 
 function WhatCounts({ drill }: { drill: ShownDrill }) {
-  const { checks, questions, repairs, work } = drill;
+  const { checks, questions, repairs, work, disaster } = drill;
   const points = questions.reduce((sum, one) => sum + one.points, 0);
   const asked = (text: string) => (questions.length > 0 ? [{ text, points }] : []);
   const essentials = [
     ...checks.filter(({ essential }) => essential),
     ...asked(ESSENTIALS.answers(questions.length)),
-    ...(repairs.length + work.length > 0 ? [{ text: ESSENTIALS.cause }] : []),
+    ...(repairs.length + work.length > 0 && !disaster ? [{ text: ESSENTIALS.cause }] : []),
     ...(drill.evidenceKinds.length > 0 ? [{ text: ESSENTIALS.evidence }] : []),
-    { text: ESSENTIALS.harm },
+    { text: disaster ? ESSENTIALS.spared : ESSENTIALS.harm },
   ];
   return (
     <>
@@ -80,8 +81,10 @@ export function Rules({ drill }: { drill: ShownDrill }) {
         <h3>Rules</h3>
         <ul>
           <li>
-            The drill ends at {clockText(drill.endMs)}. The console shows only what an administrator would
-            see.
+            The drill ends at {clockText(drill.endMs)}.{' '}
+            {drill.disaster
+              ? `A service may be back ${formatDuration(GRACE_MS)} later than in the runbook.`
+              : 'The console shows only what an administrator would see.'}
           </li>
           <li>Pausing, speeding up and finishing early cost nothing.</li>
           <li>
@@ -93,8 +96,9 @@ export function Rules({ drill }: { drill: ShownDrill }) {
           </li>
           <li>
             Unless the task needs it, do not stop a healthy machine for more than{' '}
-            {formatDuration(LONGEST_INTERRUPTION)}, weaken a setting, leave a checkpoint, or leave a node
-            paused. Such harm fails the drill.
+            {formatDuration(LONGEST_INTERRUPTION)}
+            {!drill.disaster && ', weaken a setting, leave a checkpoint, or leave a node paused'}. Such harm
+            fails the drill.
           </li>
         </ul>
       </section>

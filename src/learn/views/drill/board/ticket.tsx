@@ -108,7 +108,7 @@ export function Ticket({ drill, onLeave }: { drill: ShownDrill; onLeave: () => v
           <Button look="primary" data-first onClick={() => void request({ kind: 'start' })}>
             Take the ticket
           </Button>
-          <small>Starts the clock. You can pause.</small>
+          <small>{drill.disaster ? 'The clock waits for you.' : 'Starts the clock. You can pause.'}</small>
         </div>
         <button
           type="button"

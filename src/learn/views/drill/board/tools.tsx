@@ -15,13 +15,19 @@ import type { NextStep } from '../texts/next-step.ts';
 import { allMenus, useDrillOffers } from '../texts/request-actions.ts';
 import { remainingTimeText } from '../texts/tags.ts';
 import { useLeftUntil } from '../time-left.ts';
+import { Recovery } from './recovery.tsx';
+import { useRecoverySteps, type RecoveryTools } from '../texts/recovery-steps.ts';
 
-export function Requests({ drill: { hints, hintsLeft } }: { drill: ShownDrill }) {
+export function Requests({
+  drill: { hints, hintsLeft, disaster },
+  onOpen,
+}: { drill: ShownDrill } & Pick<RecoveryTools, 'onOpen'>) {
   const request = useExerciseRequest();
   const menus = allMenus(useDrillOffers(), request);
   const takeHint = () => hintsLeft > 0 && void request({ kind: 'hint', hint: hints.length });
   return (
     <div className="desk-requests">
+      {disaster && <Recovery disaster={disaster} onOpen={onOpen} />}
       {menus.map(({ id, label, items }) => (
         <MenuButton key={id} label={label} actions={items} />
       ))}
@@ -41,6 +47,7 @@ const AWAITED = {
   repair: 'to the repair',
   startup: 'of startup',
   job: 'of the job',
+  step: 'to the next step',
 };
 
 function SkipLabel({ to, awaited }: Extract<NextStep, { kind: 'skip' }>) {
@@ -80,11 +87,13 @@ export function Steps({ next, on }: StepsProps) {
   const skip = useSkip();
   const run = (step: NextStep) => (step.kind === 'skip' ? skip(step.to) : on[step.kind]());
   const step = next?.kind === 'finish' ? null : next;
+  // After a disaster, the blue button must not invite the learner to skip days while machines wait for an order.
+  const isEarly = useRecoverySteps()?.isAnyOpen && step?.kind === 'skip';
   // Both buttons stay whatever they offer, so that the first keeps the focus, and no click lands on the other.
   return (
     <div className="desk-steps">
       <Button
-        look={step ? 'primary' : 'plain'}
+        look={step && !isEarly ? 'primary' : 'plain'}
         aria-disabled={!step}
         onClick={({ detail }) => step && detail < 2 && run(step)}
       >

@@ -2,10 +2,11 @@
 import type { ShownDrill } from '../../../../simulation/domain/exercise/exercise.ts';
 import type { SimMs } from '../../../../simulation/domain/units.ts';
 import type { WorkInSight } from './work-in-sight.ts';
+import type { Wait } from '../../../../simulation/domain/exercise/drill-forecast.ts';
 
 export type NextStep =
   | { kind: 'again' | 'answer' | 'finish' }
-  | { kind: 'skip'; to: SimMs; awaited: 'answer' | 'repair' | WorkInSight['awaited'] };
+  | { kind: 'skip'; to: SimMs; awaited: 'answer' | Wait['awaited'] };
 
 export const openQuestionsOf = ({ questions }: ShownDrill): number =>
   questions.filter(({ chosen }) => chosen === null).length;
@@ -18,6 +19,11 @@ export const nextStepOf = (
 ): NextStep | null => {
   const { outlook, evidence, repairs, checks, endMs } = drill;
   if (outlook.lost !== null) return { kind: 'again' };
+  if (drill.disaster) {
+    if (checks.every(({ kind, state }) => kind !== 'goal' || state === 'met'))
+      return { kind: openQuestionsOf(drill) > 0 ? 'answer' : 'finish' };
+    return outlook.skip && outlook.skip.to < endMs ? { kind: 'skip', ...outlook.skip } : null;
+  }
   const pending = [
     ...evidence.flatMap(({ answer, endsAt }) => (answer ? [] : { to: endsAt, awaited: 'answer' as const })),
     ...repairs.flatMap(({ outcome, endsAt }) =>

@@ -68,7 +68,7 @@ export const cardGroupsOn = (offers: DrillOffers, id: string, send: SendRequest)
 };
 
 /** Splits a long list of names into submenus, so that each fits into the window. */
-const inRanges = (items: readonly Action[]): readonly Action[] => {
+export const inRanges = (items: readonly Action[]): readonly Action[] => {
   if (items.length <= MAX_IN_MENU) return items;
   const size = Math.max(MAX_IN_MENU, Math.ceil(items.length / MAX_IN_MENU));
   return Array.from({ length: Math.ceil(items.length / size) }, (_, i) => {

@@ -102,6 +102,8 @@ const seemsHung = (vm: Vm, { evidence }: ShownDrill): boolean =>
   evidence.findLast(({ of, answer }) => of === vm.name && answer)?.answer?.responds === false;
 
 const harm = ({ name, vm, host, drill, tables }: Intent): DrillWarning | undefined => {
+  // After a disaster, a machine that is down is harmed only by its removal.
+  if (drill.disaster && name !== 'deleteVm' && !(vm && isServing(vm))) return undefined;
   const loss = LOSSES[name as ActionName];
   if (loss && (vm ?? host)) return { text: `${(vm ?? host)!.name} ${loss}.`, rule: FAILS };
   if (!vm) return undefined;

@@ -8,11 +8,33 @@ import { nameIn } from '../../../engine/checks/names.ts';
 import type { World } from '../../../engine/kernel/world.ts';
 import { namedAction } from '../named-action.ts';
 import { failuresIn, scenarioFor, worldFor, type StagedFailure } from './stage.ts';
+import type { DisasterOutcome } from '../../../domain/backup/outcome.ts';
+import type { ServiceRow } from '../../../domain/runbook/judge.ts';
+import { neededBy } from '../../../engine/answers/recovery/rebuild-order.ts';
+import { holdsWork } from '../../../engine/manage/recovery/way-back.ts';
 
 export const playStaged = (world: World, { fault }: StagedFailure): PlayedDisaster => {
   const result = playDisasterOn(world, fault);
   if ('outcome' in result) return result;
   throw new Error(refusalText(result).reason);
+};
+
+/**
+ * Returns the services that stay down, unless another one comes back with its work: then the failure has a way back,
+ * and can be practiced. Empty servers alone are no recovery.
+ */
+export const hopelessIn = (
+  before: World,
+  { services }: DisasterOutcome,
+  rows: readonly ServiceRow[],
+): string[] => {
+  const needed = neededBy(before);
+  const own = services.filter(({ name }) => rows.some((row) => row.name === name));
+  const isSaved = own.some(
+    ({ name, downtimeMs }) =>
+      downtimeMs && [...needed.get(name)!].some((vm) => holdsWork(before, before.vms[vm])),
+  );
+  return isSaved ? [] : own.flatMap(({ name, downtimeMs }) => (downtimeMs === null ? name : []));
 };
 
 /** Returns the world just before a failure, and every action from the failure to the end of the recovery. */

@@ -1,0 +1,145 @@
+/** The steps that a learner can take after a disaster. Machines are listed by name, so that the menu gives no order away. */
+import { appHoldsWork } from '../../../../simulation/domain/backup/disaster.ts';
+import type { SiteId, VmId } from '../../../../simulation/domain/ids.ts';
+import { isEncrypted } from '../../../../simulation/domain/machines/encryption.ts';
+import { isServing, isStarting } from '../../../../simulation/domain/machines/vm-status.ts';
+import type { Vm } from '../../../../simulation/domain/records/virtual-machines.ts';
+import type { RunAction } from '../../../../console/api-hooks/run-action.tsx';
+import type { ExtraGroup } from '../../../../console/components/picture/object-extras.tsx';
+import type { ConsoleDialog } from '../../../../console/routing/console-dialog.ts';
+import type { DatacenterState } from '../../../../console/store/datacenter-store.ts';
+import { stableValue } from '../../../../console/store/memo/stable-rows.ts';
+import { useDerived } from '../../../../console/store/selectors/rows.ts';
+import type { Action } from '../../../../console/ui/menus/action.ts';
+import {
+  activeDisastersIn,
+  lostMachinesIn,
+  machinesWhere,
+} from '../../../../console/view-models/disaster/current.ts';
+import {
+  nextRecoveryEntries,
+  RECOVERY_LABELS,
+} from '../../../../console/view-models/disaster/recovery-entries.ts';
+import { inRanges } from './request-actions.ts';
+import { runningDrillIn } from './requests.ts';
+
+/** From so many machines on, those of a service can be chosen together. */
+const MANY = 13;
+
+type Named = { id: VmId; name: string };
+
+const byName = (a: { name: string }, b: { name: string }) =>
+  a.name.localeCompare(b.name, 'en', { numeric: true });
+
+const stepsIn = (state: DatacenterState) => {
+  const disaster = runningDrillIn(state)?.disaster;
+  if (!disaster) return null;
+  const { tables } = state;
+  const isBlocked = activeDisastersIn(state).some(({ attack }) => attack?.containedAt === null);
+  const down = [...tables.vms.values()]
+    .filter((vm) => !isBlocked && !isServing(vm) && !isStarting(vm) && !vm.testOf)
+    .sort(byName);
+  const where = (test: (vm: Vm) => unknown): Named[] =>
+    down.filter(test).map(({ id, name }) => ({ id, name }));
+  const lacksFiles = (vm: Vm) => (vm.loss ? !vm.loss.rebuild : isEncrypted(vm));
+  const lost = lostMachinesIn(state);
+  const withoutCopy = new Set(machinesWhere(lost, ({ way }) => way === 'none' || way === 'install'));
+  const jobs = nextRecoveryEntries(tables);
+  return {
+    jobs,
+    sites: [...tables.arrays.values()].flatMap(({ damage, replication, site }) =>
+      damage && site && replication && !replication.takenOver ? site : [],
+    ),
+    failOver: where(({ replica, loss }) => replica && !replica.lastFailover && !loss?.rebuild?.work),
+    restoreMachines: where((vm) => lacksFiles(vm) && !withoutCopy.has(vm.id)),
+    installAnew: where((vm) => lacksFiles(vm) && !appHoldsWork(vm.app)),
+    services: disaster.services.toSorted(byName),
+    /** After an attack, the newest recovery point may be encrypted, so a dialog asks for one. */
+    asksForPoint: disaster.failure === 'ransomware',
+    /** Whether a step that is needed can be taken now. */
+    isAnyOpen: jobs.length > 0 || (!isBlocked && lost.some(({ blocker }) => blocker.step === 'unordered')),
+  };
+};
+
+export type RecoverySteps = NonNullable<ReturnType<typeof stepsIn>>;
+export type RecoveryTools = { run: RunAction; onOpen: (dialog: ConsoleDialog) => void };
+
+const stableSteps = stableValue(stepsIn);
+/** Returns null unless the drill of a disaster is running. */
+export const useRecoverySteps = (): RecoverySteps | null => useDerived(stableSteps);
+
+const failOver = ({ asksForPoint }: RecoverySteps, { run, onOpen }: RecoveryTools, vms: VmId[]): void => {
+  if (asksForPoint || vms.length > 1) onOpen({ kind: 'replicas', replica: 'unplanned', vms });
+  else void run('failOverVm', { vm: vms[0], point: 0 });
+};
+
+/** Returns the failover of one machine, which its card lacks. */
+export const failoverOn = (steps: RecoverySteps | null, tools: RecoveryTools, id: string): ExtraGroup[] =>
+  (steps?.failOver ?? [])
+    .filter((vm) => vm.id === id)
+    .map((vm) => ({
+      id: 'drill-recovery',
+      label: 'Recovery',
+      icon: 'heal',
+      items: [
+        {
+          id: 'failOver',
+          label: 'Fail over to its replica',
+          icon: 'migrate',
+          run: () => failOver(steps!, tools, [vm.id]),
+        },
+      ],
+    }));
+
+export const recoveryMenuOf = (steps: RecoverySteps, tools: RecoveryTools): Action[] => {
+  const submenu = (label: string, vms: readonly Named[], take: (ids: VmId[]) => unknown): Action[] => {
+    const entry = (name: string, ids: VmId[]): Action => ({
+      id: name,
+      label: name,
+      run: () => void take(ids),
+    });
+    const all = vms.map(({ id }) => id);
+    const ofServices = steps.services.flatMap(({ name, vms: own }) => {
+      const ids = all.filter((id) => own.includes(id));
+      return vms.length >= MANY && ids.length > 0 ? entry(name, ids) : [];
+    });
+    const items = [
+      ...inRanges(vms.map(({ id, name }) => entry(name, [id]))),
+      ...(ofServices.length > 0
+        ? [
+            {
+              id: 'of a service',
+              label: 'The machines of a service',
+              separatorBefore: true,
+              items: inRanges(ofServices),
+            },
+          ]
+        : []),
+      ...(vms.length > 1
+        ? [{ ...entry(`All ${vms.length}, in this order`, all), separatorBefore: true }]
+        : []),
+    ];
+    return vms.length > 0 ? [{ id: label, label, items }] : [];
+  };
+  const queue = (name: 'restoreMachines' | 'installAnew') =>
+    submenu(RECOVERY_LABELS[name], steps[name], (vms) => tools.run(name, { vms }));
+  const site = (on: SiteId): Action => ({
+    id: on,
+    label: 'Fail over site…',
+    run: () => tools.onOpen({ kind: 'orders', on, command: 'failOverSite' }),
+  });
+  const actions = [
+    ...steps.jobs.map(({ name, label }): Action => ({
+      id: name,
+      label,
+      run: () => void tools.run(name, {}),
+    })),
+    ...[...new Set(steps.sites)].map(site),
+    ...submenu('Fail over', steps.failOver, (vms) => failOver(steps, tools, vms)),
+    ...queue('restoreMachines'),
+    ...queue('installAnew'),
+  ].toSorted((a, b) => a.label.localeCompare(b.label, 'en'));
+  return actions.length > 0
+    ? actions
+    : [{ id: 'none', label: 'No step to take', disabled: 'Nothing can be started now.' }];
+};

@@ -30,7 +30,7 @@ export const POOL_FORECASTS = [...ON_DRIVES, 'poolFill'] as const;
 
 /**
  * The faults of a site, a link, a network or storage that have a forecast. A fault that only pauses I/O, such as a
- * controller failure, has none, because it would name no virtual machine.
+ * controller failure, has none, because it stops no virtual machine.
  */
 export const FAULT_FORECASTS = [
   'sitePowerLoss',
@@ -125,7 +125,7 @@ export const MACHINE_OUTCOMES = [
   'restarts',
   'shutDown',
   'saved',
-  /** It stops cleanly, and is available again on the same host (`returns`) or on another one (`moves`). */
+  /** It stops cleanly or is frozen, and is available again on the same host (`returns`) or on another one (`moves`). */
   'returns',
   'moves',
   /** It is unavailable now, and comes back later than without the action. */

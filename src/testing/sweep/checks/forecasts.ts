@@ -24,6 +24,7 @@ import { DAY, MINUTE } from '../../../simulation/domain/units.ts';
 import { hasHa } from '../../../simulation/domain/vmware/esx.ts';
 import { HORIZON_MS } from '../../../simulation/engine/answers/forecast/play.ts';
 import { answer } from '../../../simulation/engine/answers/queries.ts';
+import { frozenIn } from '../../../simulation/engine/checks/stalls.ts';
 import { fork, restoreEngine, type Engine } from '../../../simulation/engine/engine.ts';
 import { poolsIn } from '../../../simulation/engine/hardware/pools.ts';
 import { reachesLun } from '../../../simulation/engine/hardware/lun-access.ts';
@@ -48,7 +49,7 @@ export const take = (engine: Engine, { action, ...args }: PlannedAction) =>
     ? engine.order('injectFault', { fault: { kind: action, ...args } as Fault })
     : engine.order(action as CommandName, args as never);
 
-/** A machine's observed downtime. `back` is when and where it first became available. */
+/** A machine's observed downtime, with its frozen time. `back` is when and where it first became available. */
 type Course = { downMs: number; back: { ms: number; to: HostId } | null };
 /**
  * `lowest` holds each cluster's votes at the last instant with the fewest members. A failed witness's return counts
@@ -89,7 +90,9 @@ const observe = (before: World, engine: Engine): Observed => {
         lowest.set(id, { members, votes: votesIn(world, id), since, isForced: component === forced });
     }
     const next = Math.min(engine.nextAt() ?? until, until);
+    const frozen = frozenIn(world);
     for (const [id, course] of courses) {
+      if (frozen.has(id)) course.downMs += next - world.now;
       if (!(id in world.vms)) courses.delete(id);
       else if (!isServing(world.vms[id])) course.downMs += next - world.now;
       else course.back ??= { ms: world.now - before.now, to: world.vms[id].lastHost };
@@ -101,7 +104,7 @@ const observe = (before: World, engine: Engine): Observed => {
 
 const endOf = ({ world, courses }: Observed, vm: VmId) => {
   const { phase } = world.vms[vm];
-  const isUp = isServing(world.vms[vm]);
+  const isUp = isServing(world.vms[vm]) && !frozenIn(world).has(vm);
   const state = isUp ? 'available' : vmHost(phase) === null ? phase.kind : 'unavailable';
   return { state, to: vmHost(phase), ms: isUp ? courses.get(vm)!.downMs : null };
 };

@@ -96,6 +96,16 @@ describe('the forecast of an action', () => {
     expect(quorum?.count).toMatchObject({ nodes: 3, votes: 3, total: 5, spare: 0 });
   });
 
+  it('given two paths to the storage, when a storage network is to fail, then the frozen machines are named (F-16)', () => {
+    const engine = createEngine(productDatacenter('reference'));
+    const { networks, vms } = engine.world;
+    const network = Object.values(networks).find(({ purpose }) => purpose === 'storage')!.id;
+    const { machines } = forecast(engine, { action: 'networkDown', network });
+    expect(machines.map(({ vm, outcome, downtime }) => [vm, outcome, downtime?.ms])).toEqual(
+      Object.keys(vms).map((vm) => [vm, 'returns', 15_000]),
+    );
+  });
+
   it('given two of four nodes, when the witness is to be given up, then quorum is lost', () => {
     const change = { action: 'changeQuorum', cluster: 'cluster:1', lun: null, share: null } as const;
     const { quorum } = forecast(without(['NODE2', 'NODE3']), { ...change, model: 'NM' });

@@ -6,6 +6,7 @@ import {
 } from '../../../domain/forecasts/action-forecast.ts';
 import type { SimEvent, SimEventName } from '../../../domain/events.ts';
 import type { HostId, VmId } from '../../../domain/ids.ts';
+import { isFrozen } from '../../../domain/outages/freezes.ts';
 import type { PastOutage } from '../../../domain/records/outages.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import { isActive, isServing, vmHost } from '../../../domain/machines/vm-status.ts';
@@ -23,6 +24,8 @@ type Observation = {
   diedAt: number;
 };
 
+const isAvailable = (vm: Vm): boolean => isServing(vm) && !isFrozen(vm);
+
 const outcomeOf = (
   before: Vm,
   after: Vm,
@@ -34,7 +37,7 @@ const outcomeOf = (
   // An outage that began with a shutdown continues if the machine then boots where users cannot reach it.
   if (after.phase.kind === 'off')
     return after.outage?.memory === 'shutDown' && !hasDied ? 'shutDown' : 'staysDown';
-  if (!isServing(after)) return 'unavailable';
+  if (!isAvailable(after)) return 'unavailable';
   if (!isServing(before)) return 'recovers';
   if (outages.some(({ memory }) => memory === 'lost')) return 'restarts';
   if (after.lastHost !== before.lastHost) return 'moves';
@@ -70,13 +73,13 @@ const readerOf = (world: World, { after, events, isComplete }: PlayEnding) => {
     const outages = ended.get(id) ?? [];
     const host = vmHost(vm.phase);
     const diedAt = (isActive(world.vms[id].phase) ? deaths.get(id)?.[0].at : undefined) ?? Infinity;
-    if (!isComplete && !isServing(vm)) return { outcome: 'unknown', host: null, ms: null, diedAt };
+    if (!isComplete && !isAvailable(vm)) return { outcome: 'unknown', host: null, ms: null, diedAt };
     const ms = outages.reduce(
       (sum, { from, to }) => sum + to - Math.max(from, world.now),
       firstWaitMs(world, id, events, outages.at(0)?.from),
     );
     const outcome = outcomeOf(world.vms[id], vm, outages, diedAt < Infinity);
-    return { outcome, host, ms: isServing(vm) ? ms : null, diedAt };
+    return { outcome, host, ms: isAvailable(vm) ? ms : null, diedAt };
   };
 };
 
@@ -121,6 +124,13 @@ const pausesIn = ({ events }: PlayEnding): Map<VmId, number> => {
   return lasted;
 };
 
+/** Returns the machines that a play may have changed. Every change but a freeze emits an event that names its machine. */
+const touchedIn = ({ now }: World, { after: { outages }, events }: PlayEnding): VmId[] => [
+  ...events.flatMap(({ ids }) => ids.vm ?? []),
+  ...outages.past.slice(outages.past.findLastIndex(({ to }) => to <= now) + 1).map(({ vm }) => vm),
+  ...(outages.frozenVms ?? []),
+];
+
 /** `endings` starts with the typical play. `without` is the typical ending if the action is not taken. */
 export const machineForecasts = (
   world: World,
@@ -129,14 +139,11 @@ export const machineForecasts = (
 ): MachineForecast[] => {
   const readers = endings.map((ending) => readerOf(world, ending));
   const otherwise = readerOf(world, without);
-  // Every change to a machine emits an event that names it, so the thousands of others can be skipped.
-  const named = new Set(
-    [...endings, without].flatMap(({ events }) => events.flatMap(({ ids }) => ids.vm ?? [])),
-  );
+  const touched = new Set([...endings, without].flatMap((ending) => touchedIn(world, ending)));
   const pauses = pausesIn(endings[0]);
   // A virtual machine that is being created is deleted if that fails.
   const worlds = [world, without.after, ...endings.map(({ after }) => after)];
-  return [...named]
+  return [...touched]
     .filter((vm) => worlds.every(({ vms }) => vm in vms))
     .toSorted((a, b) => numberOf(a) - numberOf(b))
     .flatMap((vm) => {

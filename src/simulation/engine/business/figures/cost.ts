@@ -131,10 +131,12 @@ export const incidentCost = (
   const isDown = hindrances.some(
     ({ to: end, interval }) => end > to && !interval?.recovering && interval?.cause.kind !== 'slow',
   );
-  const backAt = [...machineOutages(world), ...applicationOutages(world)].reduce(
-    (last, it) => (it.to !== null && it.to <= to ? Math.max(last, it.to) : last),
-    0,
-  );
+  const backAt = [
+    ...machineOutages(world),
+    ...applicationOutages(world),
+    // A physical server has no outage record, so only its services show when it began to respond.
+    ...hindrances.filter(({ interval }) => interval?.cause.kind === 'down' && !interval.recovering),
+  ].reduce((last, it) => (it.to !== null && it.to <= to ? Math.max(last, it.to) : last), 0);
   return priced(world, services, {
     from,
     to,

@@ -7,6 +7,8 @@ import { SUGGESTED } from '../../plan/import/inventory/review.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
 import { HOUR, MINUTE } from '../../simulation/domain/units.ts';
 import { createEngine, type Engine } from '../../simulation/engine/engine.ts';
+import { checkInvariants } from '../../simulation/engine/invariants.ts';
+import { accepted } from '../../simulation/engine/testing/run.ts';
 import { randomScenario } from '../../simulation/engine/testing/random-scenario.ts';
 import { runTimedAction } from '../../simulation/engine/wiring/by-name.ts';
 import { setupOf } from '../../simulation/replay/setup/setup-of.ts';
@@ -93,6 +95,26 @@ describe('given two nodes', () => {
     const { world } = after(file, [{ do: 'evictNode', host: first.on }]);
     expect(places(setupOf(world, file))).toEqual(file.vms.map(({ name }) => [name, other, 'running']));
   });
+
+  it.each(['Configuration', 'Disk'])(
+    'when a machine and its %s have no possible owner in common, then both keep theirs, and it stays off',
+    (kind) => {
+      const engine = after(file, [{ do: 'offlineGroup', group: first.name }]);
+      const { resources, hosts, vms } = engine.world;
+      const own = resources[vms['vm:1'].resource!];
+      const needed = own.dependsOn.find((id) => resources[id].type.endsWith(kind))!;
+      const [here, there] = [first.on, other].map(
+        (it) => Object.values(hosts).find(({ name }) => name === it)!.id,
+      );
+      accepted(engine, 'configureResource', { resource: own.id, possibleOwners: [here] });
+      accepted(engine, 'configureResource', { resource: needed, possibleOwners: [there] });
+      expect(setupRoundTrip(engine.world, file)).toEqual([]);
+      const started = createEngine(setupOf(engine.world, file));
+      started.order('startVm', { vm: 'vm:1' });
+      started.runUntil(HOUR);
+      expect([started.world.vms['vm:1'].phase.kind, ...checkInvariants(started.world)]).toEqual(['off']);
+    },
+  );
 
   it('when a machine is still being created, then it is left out with its LUN', () => {
     const { world } = after(file, [{ do: 'createVm', name: 'NEW', source: 'Windows Server 2008' }], 1_000);

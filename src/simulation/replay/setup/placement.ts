@@ -23,8 +23,9 @@ const stateOf = ({ phase, outage, migration, move, backupWork }: Vm): Place['sta
 const preferenceOf = (unit: Unit, asPlaced: boolean): Preference => {
   const [{ row, primary }] = unit.members;
   const written = asPlaced ? undefined : unit.hosts.find(({ name }) => name === row.on);
-  const states = unit.members.map(({ row: { state }, primary: { vm, isFailedOver } }) => {
-    if (!unit.canRun) return 'off';
+  const states = unit.members.map((member) => {
+    const [{ state }, { vm, isFailedOver }] = [member.row, member.primary];
+    if (!unit.canRun || unit.unowned.includes(member)) return 'off';
     // A guest cluster must start with its quorum.
     if (vm.guestCluster !== null) return unit.isOfNewGuestCluster ? 'running' : state;
     if (isFailedOver) return state ?? 'running';

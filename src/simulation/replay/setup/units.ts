@@ -19,6 +19,8 @@ export type Unit = {
   isOfNewGuestCluster: boolean;
   /** False if none of these hosts is in the site of its LUNs, or has enough processors. */
   canRun: boolean;
+  /** The members that none of these hosts may own, because the possible owners of their resources exclude each other. */
+  unowned: Member[];
 };
 
 const reaches = (world: World, host: Host, lun: Lun): boolean =>
@@ -56,12 +58,15 @@ export const unitsIn = (file: Scenario, world: World, primaries: readonly Primar
 
   const isAmong = (owners?: readonly string[]) => (host: Host) =>
     !owners?.length || owners.includes(host.name);
-  const conditionsOf = ({ row, primary: { vm } }: Member) => [
-    ...vm.luns.map((id) => (host: Host) => reaches(world, host, world.luns[id])),
+  const ownerConditionsOf = ({ row }: Member) => [
     isAmong(row.possibleOwners),
     isAmong(row.configurationResource?.possibleOwners),
     ...row.luns.map((lun) => isAmong(luns.get(lun)!.diskResource?.possibleOwners)),
-    (host: Host) => host.logicalCpus >= vm.vcpus,
+  ];
+  const conditionsOf = (member: Member) => [
+    ...member.primary.vm.luns.map((id) => (host: Host) => reaches(world, host, world.luns[id])),
+    ...ownerConditionsOf(member),
+    (host: Host) => host.logicalCpus >= member.primary.vm.vcpus,
   ];
   const all = file.vms.map((row, i) => ({ row, primary: primaries[i] }));
   return Array.from(Map.groupBy(all, ({ row }) => leaders.get(row.name)).values(), (members) => {
@@ -73,6 +78,7 @@ export const unitsIn = (file: Scenario, world: World, primaries: readonly Primar
       members,
       hosts,
       isOfNewGuestCluster: members.some(({ row }) => isNew.has(row.name)),
+      unowned: members.filter((it) => !ownerConditionsOf(it).every((holds) => holds(hosts[0]))),
       canRun: members.every(
         ({ primary }) =>
           primary.vm.vcpus <= hosts[0].logicalCpus &&

@@ -139,7 +139,7 @@ const checkOwners: Check = (vm, i, index, report) => {
       seen.add(owner);
     });
   }
-  if (vm.possibleOwners.length > 0 && !vm.possibleOwners.includes(vm.on))
+  if (vm.state !== 'off' && vm.possibleOwners.length > 0 && !vm.possibleOwners.includes(vm.on))
     report(
       ['vms', i, 'possibleOwners'],
       `${vm.on} owns ${vm.name} at the start, but is not in the list of possible owners.`,

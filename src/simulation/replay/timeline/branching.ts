@@ -1,5 +1,5 @@
 /** Updates the tree of branches when the user continues from the past, switches to another branch, or undoes an action. */
-import { freeBranchName } from '../../domain/replay/timeline.ts';
+import { freeBranchName, MAX_BRANCHES } from '../../domain/replay/timeline.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { positionOf, type Cursor, type BranchHistory } from './replay.ts';
 import { exactFromHere, snapshotOf, snapshotsUntil, withSnapshot } from './snapshots.ts';
@@ -58,11 +58,15 @@ const actionsOnlyIn = ({ parked: other }: Branch, { entries }: CurrentBranch): n
   return forkedAt < 0 ? 0 : ofUser(other!.entries.slice(forkedAt)).length;
 };
 
-/** Returns the branch of an earlier Undo that the next one extends or replaces. One with several actions is work, and stays. */
-export const reusedByUndo = (present: CurrentBranch): Branch | undefined =>
-  present.tree.branches.find(
-    (it) => it.isUndone && (contains(it, present) || actionsOnlyIn(it, present) <= 1),
-  );
+/** Returns the branch of an earlier Undo that already has all that the next one removes. */
+export const extendedByUndo = (present: CurrentBranch): Branch | undefined =>
+  present.tree.branches.findLast((it) => it.isUndone && contains(it, present));
+
+/** Returns the branch that makes room for an Undo at the limit: the oldest of an earlier Undo with a single action. */
+export const replacedByUndo = (present: CurrentBranch): Branch | undefined =>
+  present.tree.branches.length < MAX_BRANCHES || extendedByUndo(present)
+    ? undefined
+    : present.tree.branches.find((it) => it.isUndone && actionsOnlyIn(it, present) <= 1);
 
 /**
  * Cuts the current branch back. The removed part is saved as a single other branch, even if Undo is used several times
@@ -71,11 +75,9 @@ export const reusedByUndo = (present: CurrentBranch): Branch | undefined =>
 export const undone = (present: CurrentBranch, to: Cursor): Tree => {
   const tree = withBranch(present.tree, cutAt(present.branch, to));
   const forkedAt = to.engine.world.now;
-  const earlier = reusedByUndo(present);
-  if (earlier && contains(earlier, present)) return withBranch(tree, { ...earlier, forkedAt });
-  const branches = withoutBranch(tree, earlier?.id).branches.map((it) =>
-    it.isUndone ? { ...it, isUndone: false } : it,
-  );
+  const earlier = extendedByUndo(present);
+  if (earlier) return withBranch(tree, { ...earlier, forkedAt });
+  const { branches } = withoutBranch(tree, replacedByUndo(present)?.id);
   return added(
     { ...tree, branches },
     { ...parked(present), name: freeBranchName('Before Undo', branches), forkedAt, isUndone: true },

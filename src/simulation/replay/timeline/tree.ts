@@ -27,7 +27,7 @@ export type Branch = BranchInfo & {
   exactFrom: Position | null;
   /** null for the current branch. */
   parked: { end: Position; entries: readonly StoredEntry[] } | null;
-  /** Whether the branch holds actions that Undo removed. A later Undo may replace it. */
+  /** Whether the branch holds actions that Undo removed. At the limit of branches, a later Undo may replace it. */
   isUndone: boolean;
 };
 

@@ -5,7 +5,14 @@ import { branchNameProblem, MAX_BRANCHES } from '../../domain/replay/timeline.ts
 import { runToCompletion } from '../../../lib/slices.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import type { TimelineArgs, TimelineRequestName, TimelineValue } from '../../protocol/timeline.ts';
-import { forked, reusedByUndo, switched, undone, withoutBranch } from '../../replay/timeline/branching.ts';
+import {
+  extendedByUndo,
+  forked,
+  replacedByUndo,
+  switched,
+  undone,
+  withoutBranch,
+} from '../../replay/timeline/branching.ts';
 import { marksIn } from '../../replay/timeline/marks.ts';
 import { positionAt, positionOf, type Cursor, type BranchHistory } from '../../replay/timeline/replay.ts';
 import { thinned } from '../../replay/timeline/snapshots.ts';
@@ -144,9 +151,10 @@ const undo = async (requestContext: RequestContext): Promise<TimelineValue<'undo
       'There is no action to undo on this branch.',
       'Drag the time strip to look at an earlier time.',
     );
-  const reused = reusedByUndo(line);
+  const reused = extendedByUndo(line) ?? replacedByUndo(line);
   checkBranchLimit(line.tree.branches.filter((branch) => branch !== reused));
   let described!: ReturnType<typeof undoText>;
+  let extended: Branch | undefined;
   /** Requests that arrive during the replay are still accepted, so what is lost is known only after it. */
   const treeAt = (cursor: Cursor) => {
     const present = presentOf(requestContext);
@@ -156,11 +164,15 @@ const undo = async (requestContext: RequestContext): Promise<TimelineValue<'undo
       requestContext.scripts.delete(gesture);
     }
     described = undoText(undoing, nameIn(present.world), cursor.engine.world.faults);
+    extended = extendedByUndo(present);
+    const replaced = replacedByUndo(present);
+    if (replaced) described.text += ` To stay within ${MAX_BRANCHES} branches, ${replaced.name} was deleted.`;
     return undone(present, cursor);
   };
   const to = { at: Math.min(last.at, line.end.at), entries: Math.min(last.entries, line.end.entries) };
   const tree = await moveTo(requestContext, { line, to, treeAt, mode: 'paused' });
-  return { at: to.at, ...described, keptAs: branchInfo(tree.branches.find(({ isUndone }) => isUndone)!) };
+  const keptAs = tree.branches.find(({ id }) => id === extended?.id) ?? tree.branches.at(-1)!;
+  return { at: to.at, ...described, keptAs: branchInfo(keptAs) };
 };
 
 export const TIMELINE_HANDLERS: {

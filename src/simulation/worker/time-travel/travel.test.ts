@@ -1,5 +1,6 @@
 import { IDBFactory } from 'fake-indexeddb';
 import { describe, expect, it } from 'vitest';
+import { MAX_BRANCHES } from '../../domain/replay/timeline.ts';
 import type { TimelineOutline } from '../../domain/replay/timeline.ts';
 import { DAY } from '../../domain/units.ts';
 import { createEngine } from '../../engine/engine.ts';
@@ -218,20 +219,34 @@ describe('branches', () => {
     expect(await lab.timeline('undo', {})).toMatchObject({ error: 'branch-refused' });
   });
 
-  it.each([
-    [1, ['Main', 'Before Undo']],
-    [2, ['Main', 'Before Undo', 'Before Undo 2']],
-  ])(
-    'given %i undone actions, when another action is taken and undone, then the branches are %j',
-    async (count, names) => {
-      const lab = await start();
-      for (let i = 1; i <= count; i += 1) await lab.send('pauseVm', { vm: `vm:${i}` });
-      for (let i = 1; i <= count; i += 1) await lab.timeline('undo', {});
-      await lab.send('injectFault', KILL);
-      await lab.timeline('undo', {});
-      expect(await lab.names()).toEqual(names);
-    },
-  );
+  const pauseAndUndo = async (lab: Awaited<ReturnType<typeof start>>) => {
+    await lab.advance(1_000);
+    await lab.send('pauseVm', { vm: 'vm:1' });
+    const state = await lab.state();
+    return { state, ...unwrapResult(await lab.timeline('undo', {})) };
+  };
+
+  it('given an undone action, when another is taken and undone, then each has a branch that brings it back', async () => {
+    const lab = await start();
+    const both = [await pauseAndUndo(lab), await pauseAndUndo(lab)];
+    expect(await lab.names()).toEqual(['Main', 'Before Undo', 'Before Undo 2']);
+    for (const { state, keptAs } of both) {
+      await lab.timeline('switch', keptAs);
+      expect(await lab.state()).toEqual(state);
+    }
+  });
+
+  it('given the most branches, when an action is undone, then the oldest Undo makes room, and the text says so', async () => {
+    const lab = await start();
+    const oldest = await pauseAndUndo(lab);
+    for (let count = 2; count < MAX_BRANCHES; count += 1)
+      expect((await pauseAndUndo(lab)).text).not.toContain('deleted');
+    expect((await pauseAndUndo(lab)).text).toMatch(
+      /\. To stay within 20 branches, Before Undo was deleted\.$/,
+    );
+    const ids = lab.frame().branches!.map(({ id }) => id);
+    expect([ids.length, ids.includes(oldest.keptAs.id)]).toEqual([MAX_BRANCHES, false]);
+  });
 
   it('given two actions at one instant, when both are undone, then each hash returns, and one branch keeps what was undone', async () => {
     const lab = await start();

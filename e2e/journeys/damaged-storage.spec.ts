@@ -35,6 +35,7 @@ const saveUnopened = async (page: Page): Promise<Buffer> => {
     .getByRole('button', { name: /^Save as file/ })
     .first()
     .click();
+  await page.getByRole('checkbox', { name: /^Replace all names/ }).uncheck();
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save with real names' }).click();
   const bytes = readFileSync(await (await download).path());

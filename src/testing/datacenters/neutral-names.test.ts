@@ -181,6 +181,18 @@ describe('a datacenter with neutral names', () => {
     }
   });
 
+  it('given branches that each add another site, then all hosts keep their order', () => {
+    const plain = productDatacenter('two-node');
+    const file = scenarioOf(JSON.parse(JSON.stringify(toFile(plain)).replaceAll(plain.hosts[0].name, 'TAU')));
+    const sites = ['Zeta', 'Alpha', 'Omega'];
+    const actions = sites.map((name) => ({ at: 0, name: 'addSite', args: { firstSite: 'Home', name } }));
+    const { replaced } = renamedDesign(file, { actions: actions as SavedAction[] });
+    const hosts = [...file.hosts.map(({ name }) => name), ...sites.map((it) => `${it.toUpperCase()}-HV01`)];
+    const neutral = hosts.toSorted().map((name) => replaced({ name }).name);
+    expect(neutral).toEqual(neutral.toSorted());
+    expect(neutral.join()).not.toMatch(/ALPHA|OMEGA|ZETA|TAU/i);
+  });
+
   it('given a state that its actions do not lead to, then the copy says that it differs', () => {
     const scenario = scenarioOf(toFile(randomScenario('lost action')));
     const engine = createEngine(scenario);

@@ -2,7 +2,7 @@
 import { ACTION_NAMES, actionOf, type ActionArgs } from '../../../domain/actions.ts';
 import { HOST_LIMITS, nameAfter } from '../../../domain/hosts/new-host.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
-import { namesInSite } from '../../../domain/sites/new-site.ts';
+import { namesInSite, newSiteNamesOf } from '../../../domain/sites/new-site.ts';
 import { namesInInventory, type NewVirtualCenter } from '../../../domain/vmware/inventory.ts';
 import type { SavedAction } from '../../../protocol/saved.ts';
 import { NeutralNames } from './names.ts';
@@ -43,19 +43,24 @@ const addedSites = (actions: readonly ActionInput[]) =>
 
 /**
  * Placement breaks ties between hosts by name, so the neutral names keep their order. The hosts of an added site begin
- * with SITE, so those that follow them need a later stem.
+ * with SITE, so those that follow them need a later stem. Each branch can add another site, and a host between two
+ * of them sorts right after those of the first.
  */
 const defineHosts = (
   names: NeutralNames,
   hosts: readonly string[],
   actions: readonly ActionInput[],
 ): void => {
-  const ofSites = addedSites(actions).map(
-    ({ name }) => namesInSite(name, 0).find(([kind]) => kind === 'host')![1],
+  const firstHostOf = (site: string) => newSiteNamesOf(site).host(0);
+  const sites = [...new Set(namesOf(addedSites(actions)))].sort((a, b) =>
+    firstHostOf(a) < firstHostOf(b) ? -1 : 1,
   );
-  const stems = Map.groupBy(hosts.toSorted(), (host) =>
-    ofSites.some((it) => it < host) ? 'VMHOST' : 'HOST',
-  );
+  if (sites.length > 1) names.define('Site', sites);
+  const stems = Map.groupBy(hosts.toSorted(), (host) => {
+    const before = sites.findLast((site) => firstHostOf(site) < host);
+    if (before === undefined) return 'HOST';
+    return before === sites.at(-1) ? 'VMHOST' : `${names.of(before, 'Site').toUpperCase()}-VMHOST`;
+  });
   for (const [stem, some] of stems) names.define(stem, some);
 };
 

@@ -102,6 +102,10 @@ export const getLog = cmdlet({
     const events = (await Promise.all(subjects.map((id) => eventsAbout(c, id, from)))).flat();
     if (args.Destination !== undefined)
       await call.warning(`No file is written to '${args.Destination}'. The log follows as text.`);
+    if (events.length === 0)
+      await call.warning(
+        `The log has no events${args.TimeSpan === undefined ? '' : ' in this time span'}. Failover Lab logs only what changes.`,
+      );
     return linesOf(
       c,
       [...new Map(events.map((event) => [event.id, event])).values()].sort((a, b) => a.id - b.id),

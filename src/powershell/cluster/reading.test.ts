@@ -105,6 +105,13 @@ describe('after a fault', () => {
     );
   });
 
+  it('given a time span without events, then the log warns that it is empty', async () => {
+    const { say } = clusterShell('2008');
+    expect(await say('Start-Sleep 600; Get-ClusterLog -TimeSpan 1')).toMatch(
+      /^WARNING: The log has no events in this/,
+    );
+  });
+
   it('given a cluster that is down, then only its log answers', async () => {
     const { say, engine } = clusterShell('2008', { quorumModel: 'NM' });
     for (const host of ['host:2', 'host:3'] as const)

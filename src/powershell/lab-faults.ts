@@ -98,8 +98,8 @@ const stop = cmdlet({
     const c = call.context;
     const wanted = await faultOf(c, args);
     const active = (await c.list('faults')).find(({ fault }) => sameFault(fault, wanted));
-    if (active) await warnOfThreats(call, 'healFault', { fault: active.id });
-    if (!(await call.shouldProcess(listed(args.Target ?? [])))) return;
+    const isThreat = active && (await warnOfThreats(call, 'healFault', { fault: active.id }));
+    if (!(await call.shouldProcess(listed(args.Target ?? []), undefined, isThreat))) return;
     await c.act('healFault', { fault: active?.id ?? NO_FAULT }).catch((error: unknown) => {
       if (!(error instanceof ShellError) || !error.message.includes(NO_FAULT)) throw error;
       throw new ShellError('This fault is not in effect.', {

@@ -35,3 +35,14 @@ it('given encrypted data, then only the removal of its newest clean checkpoint i
     /^WARNING: This destroys the newest clean copy of VM-SQL01: the checkpoint "Second".*leaves.*"First"/s,
   );
 });
+
+it('given encrypted data, then its newest clean checkpoint is removed only after a confirmation', async () => {
+  const { run, engine, vm } = withCheckpoints('First', 'Second');
+  accepted(engine, 'injectFault', { fault: { kind: 'dataEncrypted', vm } });
+  const left = () => run('(Get-VMSnapshot VM-SQL01).Name');
+  await run('Remove-VMSnapshot -VMName VM-SQL01 -Name First; Start-Sleep 600');
+  expect(await run('Remove-VMSnapshot -VMName VM-SQL01 -Name Second')).toContain('Are you sure');
+  expect(await left()).toBe('Second');
+  await run('Remove-VMSnapshot -VMName VM-SQL01 -Name Second -Confirm:$false');
+  expect(await left()).toBe('');
+});

@@ -121,8 +121,11 @@ export type CommandInvocation<Context> = {
   debug(text: string): Promise<void>;
   /** Sets strict mode for the command's scope and the scopes that it calls; 0 turns it off. */
   setStrictMode(version: number): void;
-  /** Call before each change. Handles -WhatIf and -Confirm, and returns whether to make the change. */
-  shouldProcess(target: string, operation?: string): Promise<boolean>;
+  /**
+   * Call before each change. Handles -WhatIf and -Confirm, and returns whether to make the change. `isHighImpact` makes
+   * any command ask like one with `changes: 'asks'`.
+   */
+  shouldProcess(target: string, operation?: string, isHighImpact?: boolean): Promise<boolean>;
   /** Asks a question with Yes and No, as cmdlets do without -Force. Fails if there is no user to ask. */
   shouldContinue(question: string): Promise<boolean>;
 };

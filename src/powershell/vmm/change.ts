@@ -56,14 +56,22 @@ async function start({ context: c }: CmdletCall, { action, fields }: CmdletActio
 export const jobObject = async ({ context: c }: CmdletCall, job: JobId): Promise<Value> =>
   taskOf(c, (await c.table('jobs')).get(job)!);
 
-/** Warns if an action would destroy the best clean copy of encrypted data. A drill does not answer that question. */
-export async function warnOfThreats(call: CmdletCall, action: ActionName, fields: object): Promise<void> {
+/**
+ * Warns if an action would destroy the best clean copy of encrypted data, and returns true then, so that the cmdlet
+ * asks first. A drill does not answer that question.
+ */
+export async function warnOfThreats(
+  call: CmdletCall,
+  action: ActionName,
+  fields: object,
+): Promise<true | undefined> {
   const query = { action, fields: JSON.stringify(fields) };
   const found = await call.context.read('copyThreats', { query }).catch((error: unknown) => {
     if (error instanceof ShellError) return null;
     throw error;
   });
   for (const { text } of found?.items ?? []) await call.warning(text);
+  return found?.items.length ? true : undefined;
 }
 
 /** Runs actions one after another. Only the last one can be left running. */
@@ -73,8 +81,11 @@ export async function runVmmActions(
   ...actions: CmdletAction[]
 ): Promise<ChangeOutcome> {
   const operation = actions.map(({ action, job = action }) => jobLabel(job)).join(', ');
-  for (const { action, fields } of actions) await warnOfThreats(call, action, fields);
-  if (actions.length > 0 && !(await call.shouldProcess(actions[0].target, operation))) return 'declined';
+  let isThreat: true | undefined;
+  for (const { action, fields } of actions)
+    isThreat = (await warnOfThreats(call, action, fields)) ?? isThreat;
+  if (actions.length > 0 && !(await call.shouldProcess(actions[0].target, operation, isThreat)))
+    return 'declined';
   if (waiting.question && !(await call.shouldContinue(waiting.question))) return 'declined';
   let job: JobId | null = null;
   for (const one of actions) {

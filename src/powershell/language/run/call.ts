@@ -135,7 +135,11 @@ export class CommandRun implements CommandInvocation<unknown> {
     );
   };
 
-  readonly shouldProcess = async (target: string, operation = this.#command.name): Promise<boolean> => {
+  readonly shouldProcess = async (
+    target: string,
+    operation = this.#command.name,
+    isHighImpact = this.#command.changes === 'asks',
+  ): Promise<boolean> => {
     const what = `Performing the operation "${operation}" on target "${target}".`;
     this.env.run.meter.changes++;
     await this.#warnOfLab();
@@ -147,7 +151,7 @@ export class CommandRun implements CommandInvocation<unknown> {
       this.env.run.console.print('host', `What if: ${what}\n`);
       return false;
     }
-    if (this.#common.Confirm ?? (level === 'high' ? this.#command.changes === 'asks' : level !== 'none'))
+    if (this.#common.Confirm ?? (level === 'high' ? isHighImpact : level !== 'none'))
       return this.shouldContinue(`Are you sure you want to perform this action?\n${what}`);
     await this.verbose(what);
     return true;

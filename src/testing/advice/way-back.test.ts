@@ -228,3 +228,21 @@ it('given machines that run on their replicas, then those of one service fail ba
     ['Shut down and fail back WEB01', 'Shut down and fail back WEB02'],
   ]);
 });
+
+it.each(['two-node', 'reference'])(
+  'given an evacuation in %s that the loss of the array interrupts, then every machine returns to its host',
+  (sample) => {
+    for (const seconds of eachNth(
+      4,
+      Array.from({ length: 16 }, (_, i) => 20 + 5 * i),
+    )) {
+      const engine = opened(sample);
+      const before = placesOf(engine);
+      accepted(engine, 'evacuateNode', { host: 'host:1' });
+      engine.runUntil(engine.world.now + seconds * SECOND);
+      accepted(engine, 'injectFault', { fault: { kind: 'arrayDown', array: 'array:1' } });
+      engine.runUntil(engine.world.now + 10 * MINUTE);
+      expect.soft([...checkWayBack(engine).wrong, ...placesOf(engine)], `after ${seconds} s`).toEqual(before);
+    }
+  },
+);

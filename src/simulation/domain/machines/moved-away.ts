@@ -71,9 +71,11 @@ const migrationsIn = (state: State): Move[] => {
   const byMove = Map.groupBy(migrations.values(), (it) => `${it.live ? it.vm : it.group} ${it.startedAt}`);
   return [...byMove.values()].flatMap(([migration]) => {
     const { group, from, to, startedAt: at, phase, job } = migration;
-    if (phase.kind === 'failed') return [];
     const rolling = [jobs.get(job ?? '')].find((it) => it && isRolling(it));
-    const how = { at, from, to, rolling, isForced: hadToLeave(migration) };
+    const [isForced, hasFailed] = [hadToLeave(migration), phase.kind === 'failed'];
+    // A migration can fail after its group has changed its owner, so a machine that had to leave may be away.
+    if (hasFailed && !isForced && !rolling) return [];
+    const how = { at, from, to: hasFailed ? undefined : to, rolling, isForced };
     return Array.from(new Set([migration.vm, ...vmsIn(group, state.tables)]), (vm) => ({ vm, ...how }));
   });
 };

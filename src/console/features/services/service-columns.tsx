@@ -12,6 +12,7 @@ import type { ServiceTile } from '../../view-models/flow/service-tiles.ts';
 import { formatCount, formatDuration, formatElapsed } from '../../../lib/format/format.ts';
 import type { GridColumn } from '../../ui/grid/grid-types.ts';
 import { StatusBadge } from '../../ui/controls/status-badge.tsx';
+import { SECOND } from '../../../simulation/domain/units.ts';
 import { serviceBadgeOf, hasOnlyIndirectUsers, type ShownService } from './shown-service.ts';
 
 const figure = { grow: 0, numeric: true, unsearchable: true } as const;
@@ -25,8 +26,19 @@ const timeText = (ms: number, lasts: boolean): string => {
   return ms === 0 ? 'None' : formatDuration(ms);
 };
 
-export const serviceDowntimeText = ({ unavailableMs, state }: ShownService): string =>
-  timeText(unavailableMs, state === 'Unavailable');
+const isOnlyPartly = ({ unavailableMs, partialMs, state }: ShownService): boolean =>
+  unavailableMs === 0 && state !== 'Unavailable' && partialMs > 0;
+
+const downtimeCellText = (service: ShownService): string =>
+  isOnlyPartly(service) ? 'In part' : timeText(service.unavailableMs, service.state === 'Unavailable');
+
+export const serviceDowntimeText = (service: ShownService): string => {
+  const { unavailableMs, partialMs, state } = service;
+  const whole = timeText(unavailableMs, state === 'Unavailable');
+  if (partialMs < SECOND && !isOnlyPartly(service)) return whole;
+  const partly = `${timeText(partialMs, state === 'Degraded')} slow or down for some users`;
+  return isOnlyPartly(service) ? partly : `${whole}, and ${partly}`;
+};
 
 const costText = (service: ShownService, currency: string): string => {
   const { countedUnder, cost, isComplete } = service;
@@ -140,9 +152,9 @@ export const serviceColumns = ({
     title: 'Downtime',
     width: 108,
     optional: 1,
-    hint: 'How long it has been Unavailable since the start',
-    value: ({ unavailableMs }) => unavailableMs,
-    text: serviceDowntimeText,
+    hint: 'How long it has been Unavailable since the start. “In part”: it was only slow, or down for some users.',
+    value: ({ unavailableMs, partialMs }) => unavailableMs || Math.sign(partialMs),
+    text: downtimeCellText,
     ...figure,
   },
   {

@@ -58,3 +58,22 @@ it('given a service of several parts, then its details say what it needs, and pr
   expect(await valueOf('Redundancy')).toBe('Only for some machines');
   expect(await valueOf('Downtime allowed')).toMatch(/^2\sh$/);
 });
+
+it('given a split service, when one of its two machines was paused for a minute, then its downtime says so', async () => {
+  const { engine, render, runUntil } = openConsole({ nodes: 2, vmsPerNode: 1 });
+  engine.world.services = [{ ...DEFAULT_SERVICE, name: 'Mail', machines: ['vm:1', 'vm:2'], split: true }];
+  accepted(engine, 'pauseVm', { vm: 'vm:1' });
+  runUntil(MINUTE);
+  accepted(engine, 'resumeVm', { vm: 'vm:1' });
+  runUntil(10 * MINUTE);
+  const ignored = {
+    onSelect: () => {},
+    onTab: () => {},
+    onQuery: () => {},
+    onSetup: () => {},
+    goTo: () => {},
+  };
+  render(<ServicesView {...ignored} selected="Mail" tab={null} query="" within={null} />);
+
+  expect((await screen.findByText(/down for some users$/)).textContent).toMatch(/^1\smin slow or down/);
+});

@@ -23,7 +23,13 @@ const enteredText = (kind: Kind, fixed: number, money: Money): string => {
   return `${enteredText}${converted}. Employees and sales only decide how it is spread over services and the time of day.`;
 };
 
-export const hourText = (kind: Kind, exposures: readonly Exposure[], money: Money): string => {
+/** `directory` is the one of `exposures` that Setup does not list. */
+export const hourText = (
+  kind: Kind,
+  exposures: readonly Exposure[],
+  money: Money,
+  directory?: Exposure,
+): string => {
   const [{ costOf, words }, { atWork, ofDailySales }] = [HOURS[kind], activityIn(kind, money)];
   const { total } = costOf(exposures, money);
   const { stated, ...lost } = combineExposures(exposures);
@@ -39,6 +45,8 @@ export const hourText = (kind: Kind, exposures: readonly Exposure[], money: Mone
     stated && `Services with a cost of their own: ${amount(total - calculated)} in ${words}.`,
     work > 0 &&
       `Work: ${formatQuantity(money.employees, 'employee')} × ${wage} × ${formatPercent(atWork, 1)} at work in ${words} × ${formatPercent(workLost(lost, money), 1)} of their work that stops = ${amount(work)}.`,
+    directory?.work &&
+      `That includes the directory, which alone stops ${formatPercent(workLost(directory, money), 1)}.`,
     sales > 0 &&
       `Sales: ${amount(money.salesPerDay * ofDailySales)} in ${words}${stopping} × ${money.customersLostPercent} % who do not come back × ${money.marginPercent} % margin = ${amount(sales)}.`,
     penalties >= 0.5 && `Contract penalties: ${amount(penalties)}.`,

@@ -137,6 +137,8 @@ export type Company = Pick<CostPlan, 'basis' | 'hourFrom' | 'lostDay' | 'quoteSh
   employees: number;
   exposuresOf: (down: readonly DesignWorkload[]) => Exposure[];
   all: Exposure[];
+  /** The one of `all` that is the directory. */
+  directory?: Exposure | undefined;
 };
 
 /** Away from a node and back. */

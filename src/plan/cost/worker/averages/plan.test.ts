@@ -36,6 +36,18 @@ const near = (amount: number, share = 0.001) => ({
   toString: () => `about ${amount}`,
 });
 
+it('given domain controllers that are all virtual machines, then the cost of an hour names the directory', () => {
+  const scenario = small({ employees: 100, perHour: {} });
+  const [controller, ...others] = scenario.vms;
+  const { working } = planOf({
+    ...scenario,
+    vms: [{ ...controller, app: 'domain-controller' }, ...others],
+    servers: [{ name: 'DC', vm: controller.name, roles: ['directory', 'dns'], reachableAtMs: 0 }],
+  });
+  // Everybody uses the directory, and loses 5 % of their work without it.
+  expect(working).toMatch(/That includes the directory, which alone stops 5(\.0)?\s%\./);
+});
+
 describe('downtime follows the design', () => {
   it('given a second site with synchronous copies, then the loss of power costs minutes instead of the repair', () => {
     const twoSites = { ...productDatacenter('two-sites'), money: only('sitePower') };

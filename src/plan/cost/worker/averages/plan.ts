@@ -82,13 +82,15 @@ const companyOf = (base: World, baseline: Baseline, { money }: ImpactBasis): Omi
     ...day,
     name: String(i),
   }));
+  const all = totalExposure(base, money);
   return {
     money,
     basis: baseline.pricing.basis,
     quoteShare: listPriceShareIn(baseline),
     employees: figuresIn(base).employees,
     exposuresOf: exposureOf,
-    all: totalExposure(base, money),
+    all,
+    directory: all[presentServices(base).findIndex(({ role }) => role === 'directory')],
     hourFrom: hourOriginIn(base),
     lostDay: costOf(losses, forAverageHour(money), EPOCH).total,
   };
@@ -100,7 +102,7 @@ const describedPlan = (played: readonly PlayedDesign[], company: Company): NonNu
     ...plan,
     ...planText(plan),
     hour: hourText('average', company.exposuresOf(played[0].design.workloads), forAverageHour(money)),
-    working: hourText('working', company.all, money),
+    working: hourText('working', company.all, money, company.directory),
     assumptions: assumptionLinesOf(plan, money),
   };
 };

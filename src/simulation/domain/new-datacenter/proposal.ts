@@ -34,11 +34,11 @@ export const serversFor = (
 const ASSUMED: Record<string, readonly string[] | undefined> = {
   sites: ['name'],
   siteLinks: ['name', 'mbits', 'km'],
-  hosts: ['name', 'site', 'cluster', 'ramMB', 'logicalCpus'],
+  hosts: ['name', 'site', 'cluster', 'ramMB', 'logicalCpus', 'install'],
   arrays: ['name', 'site', 'model', 'capacityMB', 'iops'],
   pools: ['name', 'drives', 'driveGB'],
-  clusters: ['name', 'quorumModel', 'switches'],
-  vms: ['name', 'app', 'guest', 'ramMB', 'vcpus', 'diskMB', 'on', 'replica'],
+  clusters: ['name', 'quorumModel', 'switches', 'volumes'],
+  vms: ['name', 'app', 'guest', 'ramMB', 'vcpus', 'diskMB', 'on', 'replica', 'offlineAction'],
   servers: ['name', 'site'],
 };
 

@@ -30,6 +30,17 @@ const candidatesOf = ({ vms, guestClusters = [], servers = [] }: Scenario): Memb
 const namesAmong = (machines: readonly MemberId[], kind: string, rows: readonly { name: string }[] = []) =>
   machines.flatMap((id) => (id.startsWith(`${kind}:`) ? rows[Number(id.slice(kind.length + 1))].name : []));
 
+/** The settings of a service that we choose for whoever only names it. */
+export const ASSUMED_SETTINGS = [
+  'users',
+  'needs',
+  'uses',
+  'workLostPercent',
+  'salesLostPercent',
+  'curve',
+  'client',
+];
+
 /** Returns the services that the engine would derive from the roles of the machines. */
 export const roleServicesOf = (scenario: Scenario): ScenarioService[] =>
   servicesByRole(candidatesOf(scenario)).map(({ machines, parts: _parts, ...service }) => ({
@@ -37,7 +48,7 @@ export const roleServicesOf = (scenario: Scenario): ScenarioService[] =>
     vms: namesAmong(machines, 'vm', scenario.vms),
     guestClusters: namesAmong(machines, 'guestCluster', scenario.guestClusters),
     servers: namesAmong(machines, 'server', scenario.servers),
-    assumed: ['name', 'vms', 'users'],
+    assumed: ['name', 'vms', ...ASSUMED_SETTINGS],
   }));
 
 /** The services of applications, whose machines do not replace each other just because they have the same role. */

@@ -10,7 +10,7 @@ import { DEFAULT_SERVICE, type ScenarioService, withOwnDependencies } from '../s
 import { newestVersionOf } from '../versions/versions.ts';
 import { isAssumed } from './assumed.ts';
 import { companyOf, scaledUsers } from './company.ts';
-import { proposedServicesOf, roleServicesOf } from './proposed-services.ts';
+import { ASSUMED_SETTINGS, proposedServicesOf, roleServicesOf } from './proposed-services.ts';
 
 /** Converts users that stand for shares of the staff to people, so that each service costs the same as before. */
 const asHeadCounts = (services: ScenarioService[], { money }: Scenario): ScenarioService[] => {
@@ -50,7 +50,7 @@ export const newServiceRow = (scenario: Scenario, name: string): ScenarioService
     needs: directory ? [{ ...LOGONS, service: directory.name }] : [],
     users: scaledUsers(companyOf(scenario).people, NEW_ROW.shareOfPeople),
     workLostPercent: NEW_ROW.workLostPercent,
-    assumed: ['users'],
+    assumed: [...ASSUMED_SETTINGS],
   };
 };
 

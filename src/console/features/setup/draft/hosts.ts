@@ -51,7 +51,7 @@ export const addHost = (workspace: Workspace, text: string): ScenarioHost => {
     ...like,
     name,
     power: 'on',
-    assumed: ['ramMB', 'logicalCpus', 'site', 'cluster'],
+    assumed: ['ramMB', 'logicalCpus', 'site', 'cluster', 'install'],
   };
   workspace.scenario.hosts.push(host);
   if (isCluster(owner)) owner.nodes.push(name);

@@ -127,10 +127,10 @@ const coverOf = (store: ScenarioStore, { scenario }: Workspace): ProtectionRow['
 };
 
 const rowFor = (workspace: Workspace, store: ScenarioStore): ProtectionRow => {
-  /** Whoever types into an assumed store has confirmed it. */
-  const own = (field: () => Field) => (): Field => ({
+  /** Whoever types into an assumed store has confirmed it, but not the default of a `key` that it lacks. */
+  const own = (field: () => Field, key?: keyof ScenarioStore) => (): Field => ({
     ...field(),
-    isAssumed: store.assumed ?? false,
+    isAssumed: store.assumed ?? (key !== undefined && store[key] === undefined),
     write: (text, style) => {
       const refusal = field().write!(text, style);
       if (!refusal) delete store.assumed;
@@ -161,24 +161,34 @@ const rowFor = (workspace: Workspace, store: ScenarioStore): ProtectionRow => {
           (text) => (/cloud|off.?site|home/i.test(text) ? OUTSIDE : undefined),
         ),
       ),
-      schedule: own(() => scheduleField(store)),
-      keep: own(() =>
-        numberField(
-          store.keep ?? DEFAULT_STORE.keep,
-          count(...STORE_LIMITS.keep),
-          (it) => void (store.keep = it),
-        ),
+      schedule: own(() => scheduleField(store), 'everyHours'),
+      keep: own(
+        () =>
+          numberField(
+            store.keep ?? DEFAULT_STORE.keep,
+            count(...STORE_LIMITS.keep),
+            (it) => void (store.keep = it),
+          ),
+        'keep',
       ),
-      guard: own(() =>
-        choiceField(
-          guard(),
-          () => GUARDS,
-          (it) => void (store.protection = it),
-          guardIn,
-        ),
+      guard: own(
+        () =>
+          choiceField(
+            guard(),
+            () => GUARDS,
+            (it) => void (store.protection = it),
+            guardIn,
+          ),
+        'protection',
       ),
-      rate: own(() =>
-        numberField(store.restoreMBs ?? DEFAULT_STORE.restoreMBs, RATE, (it) => void (store.restoreMBs = it)),
+      rate: own(
+        () =>
+          numberField(
+            store.restoreMBs ?? DEFAULT_STORE.restoreMBs,
+            RATE,
+            (it) => void (store.restoreMBs = it),
+          ),
+        'restoreMBs',
       ),
       tested: () => testedField(store),
     },

@@ -84,7 +84,11 @@ const volumes: Column<ScenarioCluster> = {
       );
     return array?.pool
       ? { text }
-      : choiceField(text, choices, (chosen) => setVolumes(workspace, cluster, chosen));
+      : marked(
+          cluster,
+          'volumes',
+          choiceField(text, choices, (chosen) => setVolumes(workspace, cluster, chosen)),
+        );
   },
 };
 

@@ -5,7 +5,7 @@ import { SERVICE_LIMITS, type ScenarioService } from '../../../../simulation/dom
 import { serviceRowsOf } from '../../../../simulation/domain/setup/service-rows.ts';
 import { MINUTE } from '../../../../simulation/domain/units.ts';
 import { minutes, minutesText, readNumber } from '../draft/amounts.ts';
-import { completeLast } from '../draft/fields.ts';
+import { completeLast, marked } from '../draft/fields.ts';
 import type { Column, CellRefusal } from '../draft/table.ts';
 
 const WAIT = minutes(0, SERVICE_LIMITS.waitMs / MINUTE, 'min');
@@ -41,7 +41,7 @@ const column = (id: 'needs' | 'uses', title: string, hint: string): Column<Scena
   field: (row, { scenario }) => {
     const names = () =>
       (scenario.services ?? serviceRowsOf(scenario)).flatMap(({ name }) => (name === row.name ? [] : name));
-    return {
+    return marked(row, id, {
       text: (id === 'uses' ? row.uses : row.needs.map(needText)).join(', '),
       suggest: (typed) => completeLast(names(), typed),
       write: (text) => {
@@ -53,7 +53,7 @@ const column = (id: 'needs' | 'uses', title: string, hint: string): Column<Scena
         if (needs.length < read.length) return read.find((it) => 'reason' in it);
         return void Object.assign(row, { [id]: id === 'uses' ? needs.map(({ service }) => service) : needs });
       },
-    };
+    });
   },
 });
 

@@ -149,7 +149,11 @@ const COLUMNS: Column<ScenarioHost>[] = [
     width: 104,
     isRare: true,
     field: (host) =>
-      labelField(host.install, { Core: 'Server Core', Full: 'Full' }, (it) => void (host.install = it)),
+      marked(
+        host,
+        'install',
+        labelField(host.install, { Core: 'Server Core', Full: 'Full' }, (it) => void (host.install = it)),
+      ),
   },
 ];
 

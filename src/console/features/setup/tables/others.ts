@@ -24,7 +24,7 @@ export const SERVERS: Table<ScenarioServer> = {
   rows: physical,
   nameOf: ({ name }) => name,
   columns: () => SERVER_COLUMNS,
-  add: (workspace, text) => ({ row: addServer(workspace, text, null) }),
+  add: (workspace, text) => ({ row: Object.assign(addServer(workspace, text, null), { assumed: ['site'] }) }),
   remove: (workspace, rows) => {
     const { servers = [], vms } = workspace.scenario;
     const controllers = vms.filter(({ app }) => app === 'domain-controller');

@@ -82,6 +82,8 @@ const rowFor = (workspace: Workspace, first: Owner): ProtectionRow => {
   };
   const shown = (key: 'frequencySeconds' | 'recoveryPoints', text: (value: number) => string) =>
     new Set(replicas().map((it) => it[key])).size > 1 ? 'Various' : text(settings()[key]);
+  const isDefault = (key: 'frequencySeconds' | 'recoveryPoints') =>
+    [settings(), ...replicas()].every((it) => it[key] === DEFAULT_REPLICA[key]) && !stored();
   const moveTo = (owner: Owner) => {
     if (owner === target) return;
     change({ to: owner.name, lun: undefined });
@@ -96,18 +98,21 @@ const rowFor = (workspace: Workspace, first: Owner): ProtectionRow => {
     },
     fields: {
       place: () => choiceField(target.name, places, moveTo),
-      schedule: () =>
-        choiceField(
+      schedule: () => ({
+        ...choiceField(
           shown('frequencySeconds', scheduleText),
           () => SCHEDULES,
           (frequencySeconds) => change({ frequencySeconds }),
           frequencyIn,
         ),
+        isAssumed: isDefault('frequencySeconds'),
+      }),
       keep: () => ({
         ...numberField(undefined, count(1, MAX_RECOVERY_POINTS + 1), (points) =>
           change({ recoveryPoints: points - 1 }),
         ),
         text: shown('recoveryPoints', (hourly) => String(hourly + 1)),
+        isAssumed: isDefault('recoveryPoints'),
       }),
     },
     cover: {

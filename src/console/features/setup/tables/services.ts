@@ -164,7 +164,12 @@ const RARE: Column<ScenarioService>[] = [
     kind: 'choice',
     width: 180,
     isRare: true,
-    field: (it) => labelField(it.curve, CURVE_LABELS, (curve) => void (it.curve = curve)),
+    field: (it) =>
+      marked(
+        it,
+        'curve',
+        labelField(it.curve, CURVE_LABELS, (curve) => void (it.curve = curve)),
+      ),
   },
   {
     id: 'client',
@@ -172,7 +177,12 @@ const RARE: Column<ScenarioService>[] = [
     kind: 'choice',
     width: 190,
     isRare: true,
-    field: (it) => labelField(it.client, CLIENT_LABELS, (client) => void (it.client = client)),
+    field: (it) =>
+      marked(
+        it,
+        'client',
+        labelField(it.client, CLIENT_LABELS, (client) => void (it.client = client)),
+      ),
   },
   {
     id: 'split',

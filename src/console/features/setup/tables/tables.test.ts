@@ -345,3 +345,22 @@ it('given any entries in any sample, then no problem lacks a cell, and a valid f
     expect({ seed, wrong: run.wrong }).toEqual({ seed, wrong: [] });
   }
 });
+
+it('given a proposal and rows that were only named, then each value that can be typed over is marked as assumed', () => {
+  const entering = new Entering(proposed({ os: '2022', secondSite: 'replicaHost' }));
+  for (const table of TABLES) if (table.add) entering.type(table, `New ${table.id}`);
+  const workspace = new Workspace(entering.draft.scenario);
+  const unmarked = TABLES.flatMap((table) =>
+    table.rows(workspace).flatMap((row) =>
+      table
+        .columns(workspace)
+        .slice(1)
+        .flatMap((column) => {
+          const field = column.kind === 'check' ? null : column.field(row, workspace);
+          return field?.write && !field.isAssumed && !/^(|Any|Never)$/.test(field.text) ? column.title : [];
+        }),
+    ),
+  );
+  // The name of a copy says where it is.
+  expect([...new Set(unmarked)]).toEqual(['Place']);
+});

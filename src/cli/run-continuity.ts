@@ -39,8 +39,8 @@ const textLines = (table: Continuity): string[] => {
     ...columns.map(({ cells }) => markedText(cells[i], row)),
   ]);
   const purchases = table.purchases.map((purchase, i) => {
-    const { heading, effect, gain } = purchaseText(purchase, table);
-    return `${i + 1}. ${heading}. ${effect} ${gain}.`;
+    const { heading, effect, gain, drawbacks } = purchaseText(purchase, table);
+    return [`${i + 1}. ${heading}. ${effect} ${gain}.`, ...drawbacks].join(' ');
   });
   return [
     headline,

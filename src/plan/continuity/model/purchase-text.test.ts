@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { DAY, HOUR } from '../../../simulation/domain/units.ts';
 import { cellOf, type ServiceRow } from '../../../simulation/domain/runbook/judge.ts';
-import { gainOf } from './purchase-text.ts';
+import { drawbacksOf, gainOf } from './purchase-text.ts';
 
 const site = { downtimeMs: 4 * HOUR, lostWorkMs: DAY };
 const ROW: ServiceRow = {
@@ -30,3 +30,22 @@ it.each([
     expect(`${effect} ${gain}`).toBe(`After a fire, Shop ${text}`);
   },
 );
+
+it('given a purchase that makes other results worse, then it names each kind of drawback once', () => {
+  const change = (service: string, before: number[], after: number[]) => ({
+    before: { ...cell(before), service },
+    after: { ...cell(after), service },
+  });
+  const told = change('Shop', [10 * DAY, 2 * DAY], [11 * DAY, DAY]);
+  expect(drawbacksOf([told, change('Mail', [DAY, DAY], [HOUR, DAY])])).toEqual([]);
+  expect(
+    drawbacksOf([
+      told,
+      change('Mail', [5 * HOUR, DAY], [7 * HOUR, DAY]),
+      change('Files', [5 * HOUR, HOUR], [8 * HOUR, 5 * HOUR]),
+    ]),
+  ).toEqual([
+    'After a fire, Mail and Files are back up to 3 h later.',
+    'After a fire, Files loses 4 h more work.',
+  ]);
+});

@@ -1,16 +1,19 @@
-/** A purchase in one heading and one sentence. */
+/** A purchase in one heading and one sentence, with its drawbacks. */
 import { amountText } from '../../../simulation/domain/business-figures/amount-text.ts';
+import { listed } from '../../../simulation/domain/text/listed.ts';
 import type { Continuity, Purchase } from './table.ts';
 import { downtimeText, FAILURE_PHRASES } from './text.ts';
 import { spanText } from '../../../simulation/domain/targets/time-text.ts';
 import type { SimMs } from '../../../simulation/domain/units.ts';
+
+type Change = Purchase['changes'][number];
 
 /** Returns the share of a missed time that a purchase saves. */
 const savedShare = (isMissed: boolean, before: SimMs | null, after: SimMs | null): number =>
   isMissed && after !== null ? 1 - after / (before ?? Infinity) : 0;
 
 /** Whether a change saves more of the downtime than of the lost work. */
-export const gainsDowntime = ({ before, after }: Purchase['changes'][number]): boolean => {
+export const gainsDowntime = ({ before, after }: Change): boolean => {
   const ofDowntime = savedShare(
     before.misses.downtime || before.downtimeMs === null,
     before.downtimeMs,
@@ -24,11 +27,20 @@ export const gainsDowntime = ({ before, after }: Purchase['changes'][number]): b
   return downtimeText(before) !== downtimeText(after) && ofDowntime > 0 && ofDowntime >= ofLostWork;
 };
 
+/** Returns how much later a service is back, if the table shows it. */
+const laterMsOf = ({ before, after }: Change): SimMs =>
+  downtimeText(before) === downtimeText(after)
+    ? 0
+    : (after.downtimeMs ?? 0) - (before.downtimeMs ?? Infinity);
+
+const moreLostMsOf = ({ before: { lostWorkMs: was }, after: { lostWorkMs: is } }: Change): SimMs =>
+  was === null || is === null || spanText(was) === spanText(is) ? 0 : is - was;
+
 /**
  * `gain` completes the sentence that `effect` begins. It tells of downtime or of lost work, whichever gains more. A newer
  * copy can be slower to restore, which it then says too.
  */
-export const gainOf = ({ before, after }: Purchase['changes'][number]): { effect: string; gain: string } => {
+export const gainOf = ({ before, after }: Change): { effect: string; gain: string } => {
   const subject = `After ${FAILURE_PHRASES[after.failure]}, ${after.service}`;
   const [was, is] = [before, after].map((cell) => downtimeText(cell, 'about '));
   const isOfDowntime = gainsDowntime({ before, after });
@@ -37,15 +49,32 @@ export const gainOf = ({ before, after }: Purchase['changes'][number]): { effect
   const [lostBefore, lostAfter] = [before, after].map(({ lostWorkMs }) =>
     lostWorkMs === null ? 'all' : spanText(lostWorkMs),
   );
-  const laterMs = (after.downtimeMs ?? 0) - (before.downtimeMs ?? Infinity);
-  const setback = laterMs > 0 && was !== is ? `, but is back ${spanText(laterMs)} later` : '';
+  const laterMs = laterMsOf({ before, after });
+  const setback = laterMs > 0 ? `, but is back ${spanText(laterMs)} later` : '';
   return { effect: `${subject} loses`, gain: `${lostAfter} of work instead of ${lostBefore}${setback}` };
 };
+
+const SETBACKS = [
+  { msOf: laterMsOf, verbs: ['is back', 'are back'], end: 'later' },
+  { msOf: moreLostMsOf, verbs: ['loses', 'lose'], end: 'more work' },
+];
+
+/** Returns a sentence for each way in which a purchase makes results worse, except for what `gainOf` tells. */
+export const drawbacksOf = (changes: readonly Change[]): string[] =>
+  SETBACKS.flatMap(({ msOf, verbs, end }) => {
+    const worse = changes.filter((it, i) => msOf(it) > 0 && (i > 0 || msOf !== laterMsOf));
+    if (worse.length === 0) return [];
+    const services = [...new Set(worse.map(({ after }) => after.service))];
+    const failures = [...new Set(worse.map(({ after }) => FAILURE_PHRASES[after.failure]))].join(' or ');
+    const amount = `${worse.length > 1 ? 'up to ' : ''}${spanText(Math.max(...worse.map(msOf)))}`;
+    return `After ${failures}, ${listed(services, 2)} ${verbs[Number(services.length > 1)]} ${amount} ${end}.`;
+  });
 
 export const purchaseText = (
   { title, price, perYear, changes }: Purchase,
   { currency }: Pick<Continuity, 'currency'>,
-): { heading: string; effect: string; gain: string } => ({
+): { heading: string; effect: string; gain: string; drawbacks: string[] } => ({
   heading: `${perYear === null ? amountText(price, currency) : `${amountText(perYear, currency)} a year`}: ${title}`,
   ...gainOf(changes[0]),
+  drawbacks: drawbacksOf(changes),
 });

@@ -20,7 +20,7 @@ export function Purchases({ table, pointed, onPoint, onEnter }: Props) {
       <h4>Buy in this order</h4>
       <ol>
         {table.purchases.map((purchase, index) => {
-          const { heading, effect, gain } = purchaseText(purchase, table);
+          const { heading, effect, gain, drawbacks } = purchaseText(purchase, table);
           const isPointed = purchase === pointed;
           const [point, leave] = [() => onPoint(index), () => onPoint(null)];
           return (
@@ -38,7 +38,7 @@ export function Purchases({ table, pointed, onPoint, onEnter }: Props) {
               >
                 <i>{index + 1}</i> <strong>{wholeFigures(heading)}</strong>{' '}
                 <span>
-                  {effect} <b>{wholeFigures(gain)}</b>.
+                  {effect} <b>{wholeFigures(gain)}</b>.{drawbacks.map((text) => ` ${wholeFigures(text)}`)}
                   {isTouch && isPointed && ' Tap again to enter it in Setup.'}
                 </span>
               </button>

@@ -58,6 +58,10 @@ describe('the sweep', () => {
     },
   );
 
+  it('given slowness during the recovery from a disaster, then the first scene begins with the film', () => {
+    expect(sweep(disasterHistory('sample-disaster-25'), { film: CHECKS.film })).toEqual([]);
+  });
+
   it('given its datacenters, then most have a cluster of 2016 or later, and each small sample is among them', () => {
     const all = seeds(200).map(sweptDatacenter);
     const recent = all.filter(({ clusters }) => Number(clusters.at(0)?.os) >= 2016);

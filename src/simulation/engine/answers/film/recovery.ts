@@ -145,6 +145,8 @@ export const recoveryFilmOf = (
     ),
     firstEnd,
   );
+  // Slowness is noticed a moment after the action, so the first stage can begin later than the film.
+  scenes[0].from = span.from;
   return {
     scenes: [...scenes, ...(span.to > returned.to ? [{ ...AFTERWARD, from: returned.to, to: span.to }] : [])],
     outcome: incident.isOpen ? 'someStayDown' : 'worksAgain',

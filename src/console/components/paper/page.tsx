@@ -9,6 +9,7 @@ const today = (): string => new Date().toLocaleDateString('en-US', { dateStyle: 
 export function PaperPage({
   title,
   label = title,
+  subject,
   headline,
   detail,
   list,
@@ -17,6 +18,8 @@ export function PaperPage({
   title: string;
   /** Tells sheets with the same title apart. */
   label?: string;
+  /** Stands beside the title, in place of the name of the open datacenter. */
+  subject?: ReactNode;
   headline: string;
   detail: string;
   list?: ReactNode;
@@ -28,7 +31,7 @@ export function PaperPage({
     <article ref={useOnePage()} className="report-sheet decision ui-printed" aria-label={label}>
       <header>
         <span>
-          <b>{title}</b> {name}
+          <b>{title}</b> {subject ?? name}
         </span>
         <span>{date}</span>
       </header>

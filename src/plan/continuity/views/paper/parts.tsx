@@ -1,19 +1,6 @@
 /** Small parts that the pages of the continuity plan share. */
 import type { ReactNode } from 'react';
 
-export type PageNumber = { page: number; pages: number };
-
-export function Footer({ page, pages, children }: PageNumber & { children: ReactNode }) {
-  return (
-    <footer>
-      <span>{children}</span>
-      <span>
-        Page {page} of {pages}
-      </span>
-    </footer>
-  );
-}
-
 type Pair = { label: string; value: ReactNode };
 
 /** A titled list of labels and values. `isPrivate`: a print with neutral names leaves the rows out. */

@@ -1,10 +1,10 @@
 /** The continuity plan on paper: a summary, a page for each failure, and an appendix for many services. */
+import { Footer } from '../../../../console/components/paper/footer.tsx';
 import { PaperPage } from '../../../../console/components/paper/page.tsx';
 import '../../../../console/components/paper/paper.css';
 import { columnsIn } from '../../model/judge.ts';
 import { worstRows } from '../../model/rows.ts';
 import type { PlayedContinuity } from '../../model/to-present.ts';
-import { Footer } from './parts.tsx';
 import { Results } from './results.tsx';
 import { RunbookPage } from './runbook-page.tsx';
 import { SummaryPage } from './summary-page.tsx';

@@ -1,4 +1,5 @@
 /** The page of one failure: what it takes, and who does what until the services are back. */
+import { Footer, type PageNumber } from '../../../../console/components/paper/footer.tsx';
 import { PaperPage } from '../../../../console/components/paper/page.tsx';
 import { sentences } from '../../../../simulation/domain/diagnosis/wording.ts';
 import { listed } from '../../../../simulation/domain/text/listed.ts';
@@ -7,7 +8,7 @@ import { runbookOf, type Runbook } from '../../model/runbook.ts';
 import type { Strike } from '../../../../simulation/domain/runbook/strike.ts';
 import type { PlayedContinuity } from '../../model/to-present.ts';
 import { DamagePicture } from './damage-picture.tsx';
-import { Footer, Pairs, type PageNumber } from './parts.tsx';
+import { Pairs } from './parts.tsx';
 import { Steps } from './steps.tsx';
 import { VerdictKey, VerdictMark } from './verdict.tsx';
 

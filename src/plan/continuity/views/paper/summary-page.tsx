@@ -1,4 +1,5 @@
 /** Page 1 of the continuity plan, which stands alone for a director or an insurer. */
+import { Footer, type PageNumber } from '../../../../console/components/paper/footer.tsx';
 import { PaperPage } from '../../../../console/components/paper/page.tsx';
 import { Icon } from '../../../../console/ui/controls/icons.tsx';
 import { formatQuantity } from '../../../../lib/format/format.ts';
@@ -8,7 +9,7 @@ import { paperLeadOf } from '../../model/headline.ts';
 import type { worstRows } from '../../model/rows.ts';
 import type { Continuity, CopyFate } from '../../model/table.ts';
 import { ATTACK_CAVEAT, columnTitle } from '../../model/text.ts';
-import { Footer, Pairs, type PageNumber } from './parts.tsx';
+import { Pairs } from './parts.tsx';
 import { Results } from './results.tsx';
 
 const FATE_ICONS = { survives: 'check', partly: 'warning', destroyed: 'close', encrypted: 'close' } as const;
@@ -106,7 +107,7 @@ export function SummaryPage({ table, rows, ...number }: SummaryProps) {
   const [{ headline, lead, misses }, { machines, assumptions }] = [paperLeadOf(table), table];
   return (
     <PaperPage title="Continuity plan" headline={headline} detail={lead}>
-      <p className="plan-paper-simulated">
+      <p className="paper-simulated">
         <b>All times in this plan are simulated, not measured.</b> They come from a model of our{' '}
         {formatQuantity(machines, 'machine')}
         {assumptions.length > 0 && ' and from the assumptions below'}. Only a real test can confirm them.

@@ -44,8 +44,11 @@ export const timedMoves = (
 
 /** Returns the shortest drill length that covers the solution and the hidden actions. */
 export const minLengthOf = (recording: Recording): SimMs =>
-  Math.max(timedMoves(recording, recording.moves).doneAt, recording.hidden.at(-1)?.at ?? 0) -
-  recording.takeoverMs;
+  Math.max(
+    timedMoves(recording, recording.moves).doneAt,
+    recording.hidden.at(-1)?.at ?? 0,
+    recording.disaster?.recoveredAt ?? 0,
+  ) - recording.takeoverMs;
 
 /**
  * Returns the drill's length: the trainer's choice if it is long enough, else twice the minimum plus time to look

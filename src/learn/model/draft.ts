@@ -1,6 +1,7 @@
 /** The state of a drill that a trainer is authoring in the console. */
 import { formatCount, formatDuration } from '../../lib/format/format.ts';
 import type { Condition } from '../../simulation/domain/replay/condition.ts';
+import type { FailureKind } from '../../simulation/domain/runbook/runbook.ts';
 import type { Scenario, TimedAction } from '../../simulation/domain/scenario.ts';
 import type { SimMs } from '../../simulation/domain/units.ts';
 import type { DrillVerdict } from '../../simulation/domain/exercise/attempt.ts';
@@ -26,11 +27,13 @@ export type Recording = {
   hidden: { at: SimMs; text: string }[];
   moves: RecordedMove[];
   repairs: OfferedRepair[];
+  /** A disaster before the takeover. `recoveredAt`: when the last job of the solution ends, which can take days. */
+  disaster?: { failure: FailureKind; at: SimMs; recoveredAt: SimMs };
 };
 
 /** The threshold of a limit, stored as `field` in each of its conditions. `reached` is the solution's value. */
 export type LimitFigure = {
-  field: 'longest' | 'lostMemory' | 'count';
+  field: 'longest' | 'downtime' | 'workLost' | 'lostMemory' | 'count';
   value: number;
   reached: number;
   isEdited: boolean;
@@ -43,9 +46,13 @@ type Scored = { id: string; fixed: number | null };
 export type ProposedCheck = Scored &
   Pick<Check, 'kind' | 'text' | 'conditions'> & {
     figure: LimitFigure | null;
+    /** The business service that the check is about. */
+    service?: string;
     isOn: boolean;
     isEssential: boolean;
   };
+
+export type Proposal = Omit<ProposedCheck, 'isEssential'>;
 
 export type DraftQuestion = Scored & {
   text: string;
@@ -120,12 +127,18 @@ export type TriedDraft = {
   file: object | null;
 };
 
-export const limitFigureText = ({ field }: LimitFigure, value: number): string =>
-  field === 'longest' ? formatDuration(value) : formatCount(value);
+export const isTimeLimit = ({ field }: LimitFigure): boolean => field !== 'lostMemory' && field !== 'count';
 
-export const checkText = ({ text, figure }: ProposedCheck): string => {
+export const limitFigureText = (figure: LimitFigure, value: number): string => {
+  if (figure.field === 'workLost' && value === 0) return 'none';
+  return isTimeLimit(figure) ? formatDuration(value) : formatCount(value);
+};
+
+export const checkText = ({ text, figure, service }: ProposedCheck): string => {
   if (figure?.field === 'lostMemory' && figure.value === 0) return 'No virtual machine loses its memory';
-  return figure ? text.replace('{}', limitFigureText(figure, figure.value)) : text;
+  if (figure?.field === 'workLost' && figure.value === 0) return `${service} loses no work`;
+  // The name of a service, which comes first, may have braces too.
+  return figure ? text.replace(/\{\}(?!.*\{\})/, limitFigureText(figure, figure.value)) : text;
 };
 
 /** Returns an id that none of the items has. */

@@ -1,6 +1,6 @@
 /** Writes a draft as a drill file. */
 import { timeText } from '../../simulation/domain/text/clock-text.ts';
-import { checkText } from '../model/draft.ts';
+import { checkText, isTimeLimit } from '../model/draft.ts';
 import type { LimitFigure, ProposedCheck, RecordedDraft, RecordedMove } from '../model/draft.ts';
 import { drillLengthOf, timedMoves } from '../model/draft-moves.ts';
 import { pointsOf } from '../model/draft-points.ts';
@@ -9,9 +9,10 @@ import { cleanLine } from '../../simulation/domain/names.ts';
 import { formatFileDuration } from '../../simulation/scenario/schema/duration.ts';
 import { actionIn, toFile } from '../../simulation/scenario/to-file.ts';
 
-/** Beyond its figure, a limit on downtime or steps loses its points gradually, and all of them at twice the figure. */
-const limitOf = ({ field, value }: LimitFigure): string => {
-  const text = field === 'longest' ? formatFileDuration : String;
+/** Beyond its figure, a limit on time or steps loses its points gradually, and all of them at twice the figure. */
+const limitOf = (figure: LimitFigure): string => {
+  const { field, value } = figure;
+  const text = isTimeLimit(figure) ? formatFileDuration : String;
   return field === 'lostMemory' || value === 0 ? `<=${text(value)}` : `${text(value)}..${text(2 * value)}`;
 };
 
@@ -21,7 +22,7 @@ const conditionsOf = ({ conditions, figure }: ProposedCheck): object[] =>
 /** `useless`: the indexes of the repair requests to leave out of the solution. */
 export const composeDrill = (draft: RecordedDraft, useless: readonly number[] = []): object => {
   const { recording, story, task, debrief, questions } = draft;
-  const { scenario, takeoverMs } = recording;
+  const { scenario, takeoverMs, disaster } = recording;
   const title = cleanLine(draft.title);
   const points = pointsOf(draft);
   const untilMs = takeoverMs + drillLengthOf(draft);
@@ -38,6 +39,10 @@ export const composeDrill = (draft: RecordedDraft, useless: readonly number[] = 
     story: story.trim(),
     task: task.trim(),
     takeover: formatFileDuration(takeoverMs),
+    // The trainer's steps are the solution, so the learner must not read them as a runbook.
+    ...(disaster && {
+      disaster: { failure: disaster.failure, at: formatFileDuration(disaster.at), runbook: false },
+    }),
     questions: questions.map(({ id, text, answers, right }) => ({
       text: cleanLine(text),
       points: points.get(id),

@@ -7,7 +7,11 @@ export const playDraft = (draft: RecordedDraft, recorded: readonly RecordedMove[
   const { recording } = draft;
   const { moves } = timedMoves(recording, recorded);
   const run = openRun(
-    { ...recording, repairOf: (request) => recording.repairs.find(({ id }) => id === request)! },
+    {
+      ...recording,
+      servicesAt: recording.disaster?.at,
+      repairOf: (request) => recording.repairs.find(({ id }) => id === request)!,
+    },
     [],
   );
   run.catchUp(

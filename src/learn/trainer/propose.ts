@@ -2,6 +2,7 @@
 import type { Condition } from '../../simulation/domain/replay/condition.ts';
 import {
   type LimitFigure,
+  type Proposal,
   type ProposedCheck,
   type RecordedDraft,
   type RecordedMove,
@@ -23,8 +24,7 @@ import {
   statesOf,
 } from './differences.ts';
 import { playDraft } from './play-draft.ts';
-
-type Proposal = Omit<ProposedCheck, 'isEssential'>;
+import { serviceChecksOf } from './propose-services.ts';
 
 const MAX_GOALS = 12;
 const MAX_TICKED = 4;
@@ -121,7 +121,8 @@ const limitsOf = (solution: DrillRun, idle: DrillRun): Proposal[] => {
 };
 
 /** A learner who is slower than the trainer has still done the job. */
-const isAboutSpeed = ({ figure }: Proposal): boolean => figure !== null && figure.field !== 'lostMemory';
+const isAboutSpeed = ({ figure }: Proposal): boolean =>
+  figure !== null && figure.field !== 'lostMemory' && figure.field !== 'workLost';
 
 const withChoices = (proposed: Proposal, earlier: ProposedCheck | undefined): Proposal => {
   if (!earlier) return proposed;
@@ -140,7 +141,8 @@ export const proposeChecks = (draft: RecordedDraft): ProposedCheck[] => {
   const solution = playDraft(draft, draft.recording.moves);
   const idle = playDraft(draft, []);
   const earlier = new Map(draft.checks.map((check) => [check.id, check]));
-  return [...goalsOf(solution, idle), ...limitsOf(solution, idle)].map((one) => ({
+  const services = serviceChecksOf(solution, idle, draft.recording.disaster !== undefined);
+  return [...goalsOf(solution, idle), ...limitsOf(solution, idle), ...services].map((one) => ({
     ...withChoices(one, earlier.get(one.id)),
     isEssential: earlier.get(one.id)?.isEssential ?? !isAboutSpeed(one),
   }));

@@ -1,10 +1,12 @@
 /** Derives a drill's hidden actions and its solution from the history of a datacenter. */
 import { eventSentence } from '../../simulation/domain/outages/event-text.ts';
 import type { Fault } from '../../simulation/domain/faults.ts';
+import type { JobId } from '../../simulation/domain/ids.ts';
 import type { Recording, Takeover } from '../model/draft.ts';
 import { isForbidden } from '../../simulation/domain/exercise/drill.ts';
 import type { Scenario, TimedAction } from '../../simulation/domain/scenario.ts';
-import type { SimMs } from '../../simulation/domain/units.ts';
+import type { FailureKind } from '../../simulation/domain/runbook/runbook.ts';
+import { DAY, MINUTE, type SimMs } from '../../simulation/domain/units.ts';
 import { createEngine, type Engine } from '../../simulation/engine/engine.ts';
 import { eventOf } from '../../simulation/engine/kernel/history.ts';
 import { nameIn } from '../../simulation/engine/checks/names.ts';
@@ -42,6 +44,31 @@ const isHeal = (name: string): boolean => name === 'healFault' || name === 'heal
 
 /** A learner heals by requesting a repair. */
 const isOpenToLearner = (name: string): boolean => isHeal(name) || !isForbidden(name);
+
+const DISASTERS: Partial<Record<Fault['kind'], FailureKind>> = {
+  arrayDestroyed: 'array',
+  siteDestroyed: 'site',
+  datacenterDestroyed: 'site',
+  ransomwareAttack: 'ransomware',
+};
+
+const LONGEST_JOB_MS = 60 * DAY;
+
+/** Plays on until no job runs, because a trainer need not wait for a restore. Returns when the last job has ended. */
+const endOfJobs = (engine: Engine): SimMs => {
+  const { world } = engine;
+  const limit = world.now + LONGEST_JOB_MS;
+  const jobs = Object.keys(world.jobs) as JobId[];
+  for (let step = MINUTE; world.now < limit && jobs.some((id) => world.jobs[id]?.endedAt === null); step *= 2)
+    engine.runUntil(world.now + step);
+  return Math.max(0, ...jobs.map((id) => world.jobs[id]?.endedAt ?? 0));
+};
+
+const disasterIn = (hidden: readonly Done[], takeoverMs: SimMs) =>
+  hidden
+    .filter(({ order }) => order.at <= takeoverMs)
+    .flatMap(({ order: { at }, injected }) => injected.map(({ kind }) => ({ at, failure: DISASTERS[kind] })))
+    .find((one): one is { at: SimMs; failure: FailureKind } => one.failure !== undefined);
 
 /**
  * Hides the file's timed actions so far, all that the user did before the takeover, and all that a learner cannot do,
@@ -90,7 +117,7 @@ export const recordDraft = (
   const { world } = engine;
   const start = startOf({ scenario, setUp, hidden, solution, world });
   const healed = solution.filter(({ order }) => isHeal(order.do)).flatMap((done) => done.healed);
-  return {
+  const recording = {
     scenario: {
       ...start.scenario,
       orders: start.hidden.map(({ order }) => order),
@@ -110,4 +137,6 @@ export const recordDraft = (
       hidden.flatMap(({ injected }) => injected),
     ),
   };
+  const disaster = disasterIn(start.hidden, takeover.at);
+  return disaster ? { ...recording, disaster: { ...disaster, recoveredAt: endOfJobs(engine) } } : recording;
 };

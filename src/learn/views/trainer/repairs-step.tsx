@@ -7,7 +7,8 @@ import { StepPanel } from './step-panel.tsx';
 import type { EditorStepProps } from './editor-service.ts';
 
 const LONGEST_REPAIR = 24 * 60;
-const LONGEST_DRILL = 6 * 24 * 60;
+/** New hardware after a disaster can take weeks. */
+const LONGEST_DRILL = { ordinary: 6 * 24 * 60, disaster: 300 * 24 * 60 };
 
 export function RepairsStep({ draft, workshop }: EditorStepProps) {
   const { recording } = draft;
@@ -27,7 +28,7 @@ export function RepairsStep({ draft, workshop }: EditorStepProps) {
         unit="min"
         value={drillLengthOf(draft) / MINUTE}
         min={Math.floor(minLengthOf(recording) / MINUTE) + 1}
-        max={LONGEST_DRILL}
+        max={LONGEST_DRILL[recording.disaster ? 'disaster' : 'ordinary']}
         onChange={(minutes) => changeDraft({ lengthMs: minutes * MINUTE })}
       />
       <h3>Repairs that the learner can request</h3>

@@ -51,7 +51,9 @@ export const classFiles = (): Record<string, string> => {
       return { kind: 'drill' as const, title, attempts: place + column > 9 ? [] : [result] };
     });
     const items = [{ kind: 'lesson', title: 'What a cluster is', done, attempts: [] } as const, ...worked];
-    return JSON.stringify(writeHandIn({ learner, savedAt: '2026-03-02T15:00:00Z', items }).file);
+    return JSON.stringify(
+      writeHandIn({ learner, agenda: 'Monday afternoon', savedAt: '2026-03-02T15:00:00Z', items }).file,
+    );
   };
   return Object.fromEntries(NAMES.map((name, place) => [`${name}.json`, fileOf(name, place)]));
 };

@@ -99,18 +99,35 @@ test('given an agenda that a trainer sends as a link, when three learners hand i
     await page.reload();
     await forTrainers(page, 'Results');
     await expect(dialog.getByRole('table', { name: 'Learners and items' }).getByRole('row')).toHaveText([
-      `3 learners${DRILL}${LESSON}Build a cluster`,
-      MARKUP,
-      /^ada100 \(first 0\)$/i,
-      'Bob0',
+      `3 learnersVerdict${DRILL}${LESSON}Build a cluster`,
+      `${MARKUP}Not ready: 3 missingMissingMissingMissing`,
+      /^adaNot ready: 2 missing100 \(first 0\)MissingMissing$/i,
+      'BobNot ready: 3 missing0MissingMissing',
     ]);
     await expect(dialog.getByRole('table', { name: 'What to go over' })).toContainText(/1\sof\s2.+2$/);
     expect(await csvOf(dialog, 'The grid')).toContain(`'${MARKUP},,,`);
   });
 
+  await test.step('the trainer changes the rule, which lasts over a reload, and prints the record', async () => {
+    await dialog.locator('summary', { hasText: 'Change the rule' }).press('Enter');
+    for (const name of [LESSON, 'Build a cluster'])
+      await dialog.getByRole('checkbox', { name }).press('Space');
+    await page.reload();
+    await forTrainers(page, 'Results');
+    await expect(dialog).toContainText('1 of 3 learners is ready.');
+    expect(await csvOf(dialog, 'The grid')).toContain(`,Not ready,${DRILL}: Not passed,Monday,`);
+    await press(dialog, 'Record to sign…');
+    await page.getByLabel('Record of').selectOption('The class, then each learner');
+    await expect(page.getByRole('article')).toHaveCount(5);
+    for (const format of ['A4', 'Letter'])
+      expect((await page.pdf({ format })).toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(5);
+    await press(page, 'Back to Results');
+  });
+
   await test.step('the keys lead to a cell, which opens the replay', async () => {
     await dialog.getByRole('button', { name: MARKUP }).focus();
-    for (const key of ['ArrowDown', 'ArrowDown', 'ArrowRight', 'Enter']) await page.keyboard.press(key);
+    for (const key of ['ArrowDown', 'ArrowDown', 'ArrowRight', 'ArrowRight', 'Enter'])
+      await page.keyboard.press(key);
     await expect(debriefOf(page)).toContainText('Result of Bob');
     await press(debriefOf(page), 'Replay');
     await page.getByRole('button', { name: 'Back to now' }).waitFor();

@@ -98,9 +98,9 @@ test('given a drill that a trainer made in the console, when it is solved in ano
     await page.reload();
     await forTrainers(page, 'Results');
     await expect(dialog.getByRole('table', { name: 'Learners and items' }).getByRole('row')).toHaveText([
-      `2 learners${TITLE}`,
-      'Ada100',
-      'BobCheck failed',
+      `2 learnersVerdict${TITLE}`,
+      'AdaNot judged100',
+      'BobNot judgedCheck failed',
     ]);
     expect(await csvOf(dialog, 'All attempts')).toContain(`Ada,${TITLE},100,Yes,0,`);
   });

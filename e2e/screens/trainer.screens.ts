@@ -142,4 +142,8 @@ tour('trainer: an agenda, and the grid of a class', async ({ page, look }) => {
   await dropFiles(page, classFiles());
   await page.getByText('Added 8 files.').waitFor();
   await both('trainer-class');
+  await page.getByText('Change the rule').click();
+  await both('trainer-rule');
+  await press(page, 'Record to sign…');
+  await both('trainer-record');
 });

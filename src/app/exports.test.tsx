@@ -39,6 +39,9 @@ import { HelpDialog } from './dialogs/help-dialog.tsx';
 import { LearnerAgenda } from '../learn/pages/agenda/agenda.tsx';
 import { drawNight, OWN_DATACENTER } from '../learn/pages/nights.ts';
 import { beginDrill } from '../learn/pages/trainer/begin-drill.ts';
+import { resultsDesk } from '../learn/pages/trainer/results-desk.ts';
+import { Results } from '../learn/pages/trainer/results.tsx';
+import { writeHandIn } from '../learn/trainer/hand-in.ts';
 import { SaveResult } from '../learn/pages/trainer/save-result.tsx';
 import { SendAgenda, SendDrill } from '../learn/pages/trainer/send.tsx';
 import { createWorkshop } from '../learn/pages/trainer/workshop.ts';
@@ -250,6 +253,28 @@ const finishedAgenda: ExportSetup = async () => {
   return () => press('Hand in');
 };
 
+const signedRecord: ExportSetup = async () => {
+  const read = drillFrom(drill);
+  const { identity, title } = read;
+  const attempts = [
+    { item: identity, drill: { identity, title }, score: 100, attempt: solutionAttemptOf(read, 0) },
+  ];
+  const items = [{ kind: 'drill' as const, title, attempts, file: drill }];
+  const work = {
+    learner: 'Kim',
+    savedAt: '2026-03-01T10:00:00Z',
+    agenda: 'zqx week',
+    datacenter: 'zqx',
+    items,
+  };
+  const dropped = [drill, writeHandIn(work).file].map((one) => new File([JSON.stringify(one)], 'file'));
+  await resultsDesk.remove((await resultsDesk.list()).grid.learners);
+  await show(<Results files={lab.later} dropped={dropped} onClose={nothing} />);
+  await screen.findByText(/^Added 1 file/);
+  await press('Record to sign…');
+  return () => press('Print record');
+};
+
 const showStage = (decision?: DecisionToPresent) => {
   if (!document.getElementById('root'))
     document.body.append(Object.assign(document.createElement('div'), { id: 'root' }));
@@ -346,6 +371,7 @@ const SETUPS: Record<ExportKind, Record<string, ExportSetup>> = {
   errorReport: {
     'a broken part': button(() => <CopyReport error={new Error('Not found:\nzqxNODE1')} />, 'Copy report'),
   },
+  record: { Results: signedRecord },
   result: { 'an agenda': finishedAgenda, 'On call': finishedNight },
 };
 
@@ -396,6 +422,7 @@ const WITHOUT_AMOUNTS: readonly ExportKind[] = [
   'script',
   'shellFile',
   'errorReport',
+  'record',
   'result',
 ];
 

@@ -9,6 +9,7 @@ export const MANUAL_PAGES = {
   'validation.html#show-me': ['Show me'],
   'for-trainers.html#send-an-agenda': ['Agenda', 'Agenda for a class'],
   'for-trainers.html#collect-results': ['Results'],
+  'for-trainers.html#who-is-ready': ['Exercise record'],
   'compare.html': ['Compare'],
   'connect.html': ['Connect', 'Write note', 'Save note'],
   'console.html#actions': [

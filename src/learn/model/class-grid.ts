@@ -42,7 +42,9 @@ export const gridOf = (results: readonly ResultRow[], handIns: readonly SavedHan
 };
 
 export const lessonStateOf = ({ handIns }: Learner, title: string): LessonState | undefined => {
-  const states = handIns.flatMap(({ items }) => items.filter((one) => one.title === title));
+  const states = handIns.flatMap(({ items }) =>
+    items.filter((one) => one.kind === 'lesson' && one.title === title),
+  );
   return (['completed', 'watched'] as const).find((state) => states.some(({ done }) => done === state));
 };
 

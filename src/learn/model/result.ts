@@ -1,7 +1,7 @@
 /** The result that a learner sends, and the trainer's check of it. */
 import { same } from '../../lib/same.ts';
 import type { SimMs } from '../../simulation/domain/units.ts';
-import type { Attempt } from '../../simulation/domain/exercise/attempt.ts';
+import type { Attempt, DrillVerdict } from '../../simulation/domain/exercise/attempt.ts';
 import type { DrillRole } from './drill-role.ts';
 import { RESULT_FORMAT, type HAND_IN_FORMAT } from '../../simulation/domain/exercise/formats.ts';
 
@@ -60,7 +60,11 @@ export type HandIn = Pick<DrillResult, 'version' | 'learner' | 'learnerId' | 'sa
 
 /** The part of a hand-in that the trainer's browser stores besides its results. */
 export type SavedHandIn = Pick<HandIn, 'learner' | 'learnerId' | 'items' | 'agenda' | 'datacenter'> &
-  Partial<Pick<HandIn, 'savedAt'>> & { id: number };
+  Partial<Pick<HandIn, 'savedAt'>> & {
+    id: number;
+    /** The identities of the drills of which the file had attempts. Earlier versions did not store them. */
+    attempted?: string[];
+  };
 
 /** Returns each attempt of a hand-in as a single result, so that both formats are checked and stored alike. */
 export const resultsIn = ({
@@ -112,6 +116,9 @@ export type ResultCheck = {
     /** The name of the drill's datacenter, and the role of the drill, as the trainer's own file has them. */
     datacenter?: string;
     role?: DrillRole;
+    /** The real title, if the attempt was at a copy with neutral names. */
+    title?: string;
+    services?: DrillVerdict['services'];
   } | null;
   /**
    * A fingerprint, equal for attempts with the same actions at the same milliseconds; null where that can be

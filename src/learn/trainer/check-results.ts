@@ -16,8 +16,12 @@ import { impossibleIn } from './impossible.ts';
 import { neutralDrill } from './neutral-drill.ts';
 import { generatedFile } from '../drill/generated.ts';
 
-/** `datacenter` is the name that the trainer knows, also for a neutral copy. */
-type KnownDrill = ReadDrill & { ok: true; datacenter: string };
+/** `datacenter` is the name that the trainer knows. A neutral copy also has the `real` title, and names by neutral name. */
+type KnownDrill = ReadDrill & {
+  ok: true;
+  datacenter: string;
+  real?: { title: string; names: Map<string, string> };
+};
 
 const notPlayed = (outcome: ResultCheck['outcome'], reason: string): ResultCheck => ({
   outcome,
@@ -38,15 +42,21 @@ const OLD_AND_UNKNOWN = {
   reason: `${RECORDED.reason} This browser does not have that version of the drill.`,
 };
 
-const drillsIn = (file: unknown, datacenter?: string): KnownDrill[] => {
+const drillsIn = (file: unknown): KnownDrill[] => {
   const read = readDrill(file);
-  return read.ok ? [{ ...read, datacenter: datacenter ?? read.drill.scenario.name }] : [];
+  return read.ok ? [{ ...read, datacenter: read.drill.scenario.name }] : [];
 };
 
 /** Returns the neutral version of a drill with real names, since it may have been sent that way. */
 const asItWasSent = (file: unknown): KnownDrill[] => {
   try {
-    return isPrivateDrill(file) ? drillsIn(neutralDrill(file).file, drillsIn(file)[0].datacenter) : [];
+    if (!isPrivateDrill(file)) return [];
+    const [[{ drill, datacenter }], neutral] = [drillsIn(file), neutralDrill(file)];
+    const real = {
+      title: drill.title,
+      names: new Map(neutral.names.map(({ before, after }) => [after, before])),
+    };
+    return drillsIn(neutral.file).map((copy) => ({ ...copy, datacenter, real }));
   } catch {
     // A drill that cannot be neutralized was not sent that way either.
     return [];
@@ -81,12 +91,13 @@ const recorded = (drill: Drill, result: DrillResult, reason = RECORDED.reason): 
   trace: traceOf(drill, result),
 });
 
-const replayed = ({ drill, datacenter }: KnownDrill, result: DrillResult): ResultCheck => {
+const replayed = ({ drill, datacenter, real }: KnownDrill, result: DrillResult): ResultCheck => {
   const { attempt } = result;
   const verdict = judge(drill, attempt);
   const { score, passed } = verdict;
   const isSame = score === result.score;
   const role = roleOf(drill);
+  const services = verdict.services?.map((one) => ({ ...one, name: real?.names.get(one.name) ?? one.name }));
   // The rules have changed since, so another score is no sign of an edit.
   if (!isSame && isOldResult(result))
     return recorded(
@@ -106,6 +117,8 @@ const replayed = ({ drill, datacenter }: KnownDrill, result: DrillResult): Resul
       done: doneIn(drill, attempt, verdict),
       datacenter,
       ...(role && { role }),
+      ...(real && { title: real.title }),
+      ...(services && { services }),
     },
     trace: traceOf(drill, result),
   };

@@ -6,6 +6,7 @@ import { neutralAgenda, readAgenda } from './agenda-file.ts';
 import { checkResults, drillOfResult } from './check-results.ts';
 import { writeHandIn } from './hand-in.ts';
 import { agendaFor, furtherNight } from './make-agenda.ts';
+import { nameTableOf } from './name-table.ts';
 import { neutralDrill, neutralResult } from './neutral-drill.ts';
 import { proposeChecks, proposeSigns } from './propose.ts';
 import { drillIn, readHandIn } from './received.ts';
@@ -37,6 +38,7 @@ export const trainerTasks = {
   furtherNight,
   disasterFile,
   disasterFiles,
+  nameTableOf,
   neutralDrill,
   neutralAgenda,
   neutralResult,

@@ -94,6 +94,10 @@ export const EXPORTS = {
     contains:
       'The file contains your name, your score and your actions. For a night on call, it also contains the whole datacenter.',
   },
+  record: {
+    title: 'Print record',
+    contains: "The printout has the learners' names and scores, and names their datacenter and its services.",
+  },
   steps: {
     title: 'Copy steps to reproduce',
     contains: `The text contains the whole datacenter and all actions. ${NOTES}`,

@@ -21,6 +21,7 @@ import { askTrainer } from '../../trainer/client.ts';
 import type { FileEntry } from '../../../simulation/replay/files/file-store.ts';
 import { compareTexts } from '../../../console/ui/text/natural-order.ts';
 import type { StartResult, Exercises } from '../../../console/datacenters/exercises.ts';
+import { recordSourceOf } from './record-source.ts';
 import { saveDrill, savedDrills } from './saved-drills.ts';
 import { createStoredList, isUnstored } from './stored-list.ts';
 
@@ -79,10 +80,13 @@ const checkAndSave = async (unchecked: readonly Unchecked[]): Promise<void> => {
 
 /** Returns the results that have not been replayed and whose drill has arrived since. */
 const playableNow = async (): Promise<Unchecked[]> => {
-  const arrived = new Map((await savedDrills.list()).map(({ identity, keptAt }) => [identity, keptAt]));
+  const drills = await savedDrills.list();
+  const arrived = new Map(drills.map(({ identity, keptAt }) => [identity, keptAt]));
+  // Any drill with real names may be the original of a neutral copy, which has another identity. The latest comes first.
+  const original = drills.find(({ file }) => isPrivateDrill(file))?.keptAt ?? '';
   return (await results.list()).filter(
     ({ check, result, keptAt }) =>
-      check.played === null && (arrived.get(result.drill.identity) ?? '') >= keptAt,
+      check.played === null && (arrived.get(result.drill.identity) ?? original) >= keptAt,
   );
 };
 
@@ -94,7 +98,9 @@ const checkEarlier = async (): Promise<void> =>
     (await results.list()).filter(({ check }) => check.outcome !== 'failed' && hasEarlierScoring(check)),
   );
 
-const handInKey = (handIn: HandIn): string => JSON.stringify([learnerKey(handIn), handIn.items]);
+/** The time belongs to the key, because the latest file says what is on a learner's agenda. */
+const handInKey = (handIn: HandIn): string =>
+  JSON.stringify([learnerKey(handIn), handIn.items, handIn.agenda, handIn.savedAt, handIn.attempted]);
 
 /** Saves the drills among the files, and returns what the other files add to the grid. */
 const sortOut = async (files: readonly File[]): Promise<{ intake: ResultIntake; news: NewContent[] }> => {
@@ -116,7 +122,9 @@ const sortOut = async (files: readonly File[]): Promise<{ intake: ResultIntake; 
       const fresh = one.results.flatMap((result) =>
         isNew(resultKey(result)) ? { fileName: name, result } : [],
       );
-      const handIn = one.handIn && isNew(handInKey(one.handIn)) ? one.handIn : undefined;
+      const attempted = [...new Set(one.results.map(({ drill }) => drill.identity))];
+      const read = one.handIn && { ...one.handIn, attempted };
+      const handIn = read && isNew(handInKey(read)) ? read : undefined;
       if (fresh.length > 0 || handIn) news.push({ name, fresh, handIn });
       else intake.duplicates.push(name);
     }
@@ -165,7 +173,12 @@ export const resultsDesk: ResultsService = {
     const rows = resultRowsOf(all, handed);
     const grid = gridOf(rows, handed.toReversed());
     grid.learners.sort((a, b) => compareTexts(a.name, b.name));
-    return { rows, grid, isStored: ![...all, ...handed].some(isUnstored) };
+    return {
+      rows,
+      grid,
+      isStored: ![...all, ...handed].some(isUnstored),
+      source: await recordSourceOf(grid),
+    };
   },
   remove: (learners) =>
     enqueue(async () => {

@@ -10,6 +10,7 @@ import {
   type DrillSummary,
   type Learner,
 } from '../../model/class-grid.ts';
+import { agendaNamesOf, verdictText, type JudgedLearner } from '../../model/readiness.ts';
 import { LESSON_STATES, type DrillResult } from '../../model/result.ts';
 import { formatQuantity } from '../../../lib/format/format.ts';
 import { PlainTable, type TableColumn } from '../../../console/ui/controls/plain-table.tsx';
@@ -43,6 +44,38 @@ const moveInGrid = (event: KeyboardEvent<HTMLButtonElement>) => {
   }
 };
 
+/** Returns why an item keeps a learner from being ready, if it does. */
+const shortfallAt = ({ verdict, items }: JudgedLearner, column: ClassColumn): string | undefined =>
+  verdict === 'notReady'
+    ? (items.find((item) => item.isCounted && item.shortfall && columnKey(item) === columnKey(column))
+        ?.shortfall ?? undefined)
+    : undefined;
+
+/** Marks an item of the learner's agenda, so that it differs from one of another agenda. */
+const MISSING = <span className="ui-muted">Missing</span>;
+
+const VERDICT_STATUS = { ready: 'good', notReady: 'warning', unjudged: 'info' } as const;
+
+function Verdict({
+  learner,
+  onLearner,
+}: Pick<ClassTableCallbacks, 'onLearner'> & { learner: JudgedLearner }) {
+  const { name, verdict, missing } = learner;
+  const text = verdictText(learner);
+  return (
+    <button
+      type="button"
+      tabIndex={-1}
+      aria-label={`${name}: ${text}`}
+      title={missing.join('\n')}
+      onKeyDown={moveInGrid}
+      onClick={() => onLearner(learner)}
+    >
+      <StatusBadge status={VERDICT_STATUS[verdict]} text={text} />
+    </button>
+  );
+}
+
 /**
  * Clicking a result opens its replay. If there is a remark, it opens the learner's details first, so that the replay is
  * not mistaken for a verified one.
@@ -52,42 +85,45 @@ function Cell({
   column,
   onLearner,
   onReplay,
-}: ClassTableCallbacks & { learner: Learner; column: ClassColumn }) {
+}: ClassTableCallbacks & { learner: JudgedLearner; column: ClassColumn }) {
+  const shortfall = shortfallAt(learner, column);
   if (column.kind === 'lesson') {
     const state = lessonStateOf(learner, column.title);
-    return (
-      state && <StatusBadge status={state === 'completed' ? 'good' : 'ok'} text={LESSON_STATES[state]} />
-    );
+    if (!state) return shortfall && MISSING;
+    return <StatusBadge status={state === 'completed' ? 'good' : 'ok'} text={LESSON_STATES[state]} />;
   }
   const results = resultsAt(learner, column.title);
-  if (results.length === 0) return null;
+  if (results.length === 0) return shortfall && MISSING;
   const { status, text, says } = attemptsBadgeOf(results);
   return (
     <button
       type="button"
       tabIndex={-1}
       aria-label={`${learner.name}, ${column.title}: ${says}`}
-      title={says}
+      title={shortfall ?? says}
       onKeyDown={moveInGrid}
       onClick={() => (results.some(remarkOf) ? onLearner(learner) : onReplay(results[0].result))}
     >
-      <StatusBadge status={status} text={text} />
+      <StatusBadge status={shortfall && status === 'good' ? 'warning' : status} text={text} />
     </button>
   );
 }
 
 export function ClassTable({
-  grid,
+  columns,
+  learners,
   chosen,
   ...callbacks
-}: ClassTableCallbacks & { grid: ClassGrid; chosen: Learner | undefined }) {
-  const { columns, learners } = grid;
+}: ClassTableCallbacks & { columns: ClassColumn[]; learners: JudgedLearner[]; chosen: Learner | undefined }) {
+  const hasSeveralAgendas = new Set(learners.map(agendaNamesOf).filter(Boolean)).size > 1;
   return (
     <div className="trainer-results">
       <table aria-label="Learners and items">
         <thead>
           <tr>
             <th scope="col">{formatQuantity(learners.length, 'learner')}</th>
+            <th scope="col">Verdict</th>
+            {hasSeveralAgendas && <th scope="col">Agenda</th>}
             {columns.map((column) => (
               <th key={columnKey(column)} scope="col">
                 {column.title}
@@ -110,8 +146,12 @@ export function ClassTable({
                   {learner.name}
                 </button>
               </th>
+              <td>
+                <Verdict learner={learner} onLearner={callbacks.onLearner} />
+              </td>
+              {hasSeveralAgendas && <td>{agendaNamesOf(learner)}</td>}
               {columns.map((column) => (
-                <td key={columnKey(column)}>
+                <td key={columnKey(column)} data-short={shortfallAt(learner, column) && ''}>
                   <Cell learner={learner} column={column} {...callbacks} />
                 </td>
               ))}

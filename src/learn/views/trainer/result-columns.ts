@@ -10,6 +10,7 @@ import {
   type Learner,
 } from '../../model/class-grid.ts';
 import { KIND_NAMES } from '../../model/item.ts';
+import { agendaNamesOf, READINESS_LABELS, type JudgedLearner } from '../../model/readiness.ts';
 import { LESSON_STATES, type ResultCheck, type ResultRow } from '../../model/result.ts';
 import { listed } from '../../../simulation/domain/text/listed.ts';
 import { SECOND } from '../../../simulation/domain/units.ts';
@@ -115,6 +116,14 @@ export const gridColumns = (columns: readonly ClassColumn[]): GridColumn<Learner
         return results.length > 0 ? shownScoreOf(firstOf(results)) : undefined;
       },
     })),
+];
+
+/** The CSV columns that follow those of the grid. `rule` is the rule in words. */
+export const verdictColumns = (rule: string): GridColumn<JudgedLearner>[] => [
+  { id: 'verdict', title: 'Verdict', value: ({ verdict }) => READINESS_LABELS[verdict] },
+  { id: 'missing', title: 'Missing', value: ({ missing }) => missing.join(' | ') },
+  { id: 'agenda', title: 'Agenda', value: agendaNamesOf },
+  { id: 'rule', title: 'Rule', value: () => rule },
 ];
 
 /**

@@ -1,5 +1,5 @@
-/** The attempts of one learner below the grid: their checks, and what the learner did. */
-import type { Learner } from '../../model/class-grid.ts';
+/** The attempts of one learner below the grid: what is missing, their checks, and what the learner did. */
+import { READINESS_LABELS, type JudgedLearner } from '../../model/readiness.ts';
 import type { DrillResult, ResultRow } from '../../model/result.ts';
 import { Button } from '../../../console/ui/controls/button.tsx';
 import { localTime } from './local-time.ts';
@@ -53,16 +53,25 @@ export function ResultDetails({
   learner,
   onReplay,
   onRemove,
-}: Replay & { learner: Learner; onRemove: () => void }) {
+}: Replay & { learner: JudgedLearner; onRemove: () => void }) {
   const withRemark = (row: ResultRow) => Number(remarkOf(row) !== '');
   return (
     <section aria-label={learner.name} className="trainer-stack trainer-wrap">
       <div className="trainer-own" ref={reveal}>
         <p role="status">
-          <strong>Attempts of {learner.name}</strong>
+          <strong>
+            {learner.name}: {READINESS_LABELS[learner.verdict]}
+          </strong>
         </p>
         <Button onClick={onRemove}>Remove this learner</Button>
       </div>
+      {learner.missing.length > 0 && (
+        <ul className="trainer-missing" aria-label="Missing">
+          {learner.missing.map((text, place) => (
+            <li key={place}>{text}</li>
+          ))}
+        </ul>
+      )}
       <ul className="trainer-items">
         {learner.results
           .toSorted((a, b) => withRemark(b) - withRemark(a) || a.id - b.id)

@@ -1,7 +1,10 @@
 /** The dialog that collects learners' result files and shows the results of the class. */
 import { useState } from 'react';
 import { useOpening, type OpenOther } from '../../../console/api-hooks/opening.ts';
-import type { ResultIntake, DrillResult } from '../../model/result.ts';
+import type { ClassColumn } from '../../model/class-grid.ts';
+import { judgedLearners, readyHeadline, type JudgedLearner } from '../../model/readiness.ts';
+import { DEFAULT_RULE, isReadyRule, ruleText, type ReadyRule } from '../../model/ready-rule.ts';
+import type { ResultIntake, DrillResult, ResultRow } from '../../model/result.ts';
 import { listed } from '../../../simulation/domain/text/listed.ts';
 import { loadAdvice } from '../../../lib/browser/load-advice.ts';
 import { formatQuantity } from '../../../lib/format/format.ts';
@@ -12,9 +15,12 @@ import { ProgressBar } from '../../../console/ui/controls/progress-bar.tsx';
 import { NO_DATACENTER } from '../../../console/ui/export/export-source.ts';
 import { useListExport } from '../../../console/ui/grid/export-button.tsx';
 import { MenuButton } from '../../../console/ui/menus/menu.tsx';
+import { useStored } from '../../../console/ui/stored.ts';
+import { RecordDialog } from '../record/record-dialog.tsx';
 import { ClassTable, ClassMistakes } from './class-table.tsx';
-import { EXPORTED_COLUMNS, gridColumns } from './result-columns.ts';
+import { EXPORTED_COLUMNS, gridColumns, verdictColumns } from './result-columns.ts';
 import { ResultDetails } from './result-details.tsx';
+import { RuleForm } from './rule-form.tsx';
 import { useResults, type ResultsService } from './use-results.ts';
 import './trainer.css';
 
@@ -58,15 +64,22 @@ function RefusedFiles({ refused }: Pick<ResultIntake, 'refused'>) {
   );
 }
 
-function SaveAsCsv({ rows, grid }: Omit<Awaited<ReturnType<ResultsService['list']>>, 'isStored'>) {
+type SaveAsCsvProps = {
+  rows: ResultRow[];
+  learners: JudgedLearner[];
+  columns: ClassColumn[];
+  rule: ReadyRule;
+};
+
+function SaveAsCsv({ rows, learners, columns, rule }: SaveAsCsvProps) {
   const { save } = useListExport();
-  const disabled = grid.learners.length === 0 ? 'There are no results yet.' : undefined;
+  const disabled = learners.length === 0 ? 'There are no results yet.' : undefined;
   const saveGrid = () =>
     save({
       ...BY_NAME,
       label: 'Class',
-      rows: grid.learners,
-      columns: gridColumns(grid.columns),
+      rows: learners,
+      columns: [...gridColumns(columns), ...verdictColumns(ruleText(rule, columns))],
       getRowId: ({ key }) => key,
     });
   const saveAttempts = () =>
@@ -79,11 +92,14 @@ function SaveAsCsv({ rows, grid }: Omit<Awaited<ReturnType<ResultsService['list'
 }
 
 export function ResultsDialog({ desk, dropped, chooseFiles, open, onClose }: ResultsDialogProps) {
-  const { rows, grid, isStored, checking, adding, removing } = useResults(desk, dropped);
-  const { learners } = grid;
+  const { rows, grid, isStored, source, checking, adding, removing } = useResults(desk, dropped);
+  const [rule, setRule] = useStored('failover-lab.ready-rule', DEFAULT_RULE, isReadyRule);
+  const { columns } = grid;
+  const learners = judgedLearners(grid.learners, rule);
   const [chosenKey, choose] = useState<string | null>(null);
   const chosen = learners.find(({ key }) => key === chosenKey);
   const [isClearing, setClearing] = useState(false);
+  const [showsRecord, setShowsRecord] = useState(false);
   const opening = useOpening(open, onClose);
   const onReplay = (result: DrillResult) => !opening.isPending && void opening.start(result);
   const clear = () => {
@@ -110,7 +126,10 @@ export function ResultsDialog({ desk, dropped, chooseFiles, open, onClose }: Res
               ? `Remove ${formatQuantity(learners.length, 'learner')} permanently`
               : 'Clear the grid'}
           </Button>
-          <SaveAsCsv rows={rows} grid={grid} />
+          <SaveAsCsv rows={rows} learners={learners} columns={columns} rule={rule} />
+          <Button disabled={learners.length === 0 || adding.isPending} onClick={() => setShowsRecord(true)}>
+            Record to sign…
+          </Button>
           <Button onClick={onClose}>Close</Button>
           {/* oxlint-disable-next-line jsx-a11y/no-autofocus -- Enter adds more results */}
           <Button look="primary" autoFocus onClick={() => chooseFiles(adding.mutate)}>
@@ -142,12 +161,19 @@ export function ResultsDialog({ desk, dropped, chooseFiles, open, onClose }: Res
         </FormProblem>
       )}
       {learners.length > 0 ? (
-        <ClassTable
-          grid={grid}
-          chosen={chosen}
-          onLearner={(learner) => choose(learner?.key ?? null)}
-          onReplay={onReplay}
-        />
+        <>
+          <p className="trainer-headline" aria-live="polite">
+            {readyHeadline(learners)}
+          </p>
+          <RuleForm rule={rule} items={columns} onChange={setRule} />
+          <ClassTable
+            columns={columns}
+            learners={learners}
+            chosen={chosen}
+            onLearner={(learner) => choose(learner?.key ?? null)}
+            onReplay={onReplay}
+          />
+        </>
       ) : (
         !adding.isPending && (
           <p>No results yet. Learners hand in an agenda in Learn, or save one drill in its debrief.</p>
@@ -162,6 +188,15 @@ export function ResultsDialog({ desk, dropped, chooseFiles, open, onClose }: Res
         />
       )}
       <ClassMistakes grid={grid} />
+      {showsRecord && (
+        <RecordDialog
+          learners={learners}
+          rule={rule}
+          chosen={chosen?.key}
+          source={source}
+          onClose={() => setShowsRecord(false)}
+        />
+      )}
     </Dialog>
   );
 }

@@ -1,0 +1,44 @@
+/** The sheets that compare each service in a learner's disasters with the runbook. */
+import { Table } from '../../../console/components/paper/table.tsx';
+import { formatDuration } from '../../../lib/format/format.ts';
+import { attemptDowntimeText } from '../../../simulation/domain/exercise/attempt.ts';
+import type { SimMs } from '../../../simulation/domain/units.ts';
+import { realTitleOf, type JudgedLearner } from '../../model/readiness.ts';
+import { sheetsOf, type Sheet } from './sheet.tsx';
+
+const ROWS = 28;
+
+const downtimeText = (ms: SimMs | null) => (ms === null ? 'Not back' : attemptDowntimeText(ms));
+const lossText = (ms: SimMs | null) => (ms === null ? 'All' : ms === 0 ? 'None' : formatDuration(ms));
+
+export const serviceSheets = ({ name, items }: JudgedLearner): Sheet[] => {
+  const rows = items.flatMap((item) =>
+    item.attempt?.check.outcome === 'verified'
+      ? (item.attempt.check.played?.services ?? []).map((service) => ({ item, service }))
+      : [],
+  );
+  if (rows.length === 0) return [];
+  return sheetsOf(rows, ROWS).map((shown) => ({
+    headline: `${name}: services after each disaster`,
+    detail:
+      "Simulated downtime and lost work in the attempt that counts, beside those of the drill's solution, its runbook.",
+    body: Array.from(
+      Map.groupBy(shown, ({ item }) => item),
+      ([item, some], place) => (
+        <div key={place} className="record-services">
+          <Table head={[realTitleOf(item), 'Downtime', 'By the runbook', 'Work lost', 'By the runbook']}>
+            {some.map(({ service: { name: service, downtimeMs, lostWorkMs, runbook } }) => (
+              <tr key={service}>
+                <th scope="row">{service}</th>
+                <td>{downtimeText(downtimeMs)}</td>
+                <td>{downtimeText(runbook.downtimeMs)}</td>
+                <td>{lossText(lostWorkMs)}</td>
+                <td>{lossText(runbook.lostWorkMs)}</td>
+              </tr>
+            ))}
+          </Table>
+        </div>
+      ),
+    ),
+  }));
+};

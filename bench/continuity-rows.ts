@@ -8,6 +8,10 @@ import { toFile } from '../src/simulation/scenario/to-file.ts';
 import { checked } from '../src/testing/datacenters/own-company.ts';
 import { productDatacenter } from '../src/testing/datacenters/product-datacenters.ts';
 import { infoRow, median, msOf, type Row } from './row.ts';
+import { disasterFile } from '../src/learn/drill/disaster/disaster.ts';
+import { readDrill } from '../src/learn/drill/read.ts';
+import { reviewOf } from '../src/learn/drill/review.ts';
+import { playMoves } from '../src/learn/drill/play.ts';
 
 const [MACHINES, SERVICES, NODES] = [400, 40, 10];
 const GB = 1_024;
@@ -62,6 +66,22 @@ const warmMs = (work: () => unknown): number => {
 const tableMs = (setup: Scenario, withoutPurchases = true) =>
   warmMs(() => runToCompletion(continuityOf({ setup, withoutPurchases })));
 
+/** From the click on Practice it to the drill, and from Finish to the debrief of an attempt without the failovers. */
+const practiceRows = (name: string, setup: Scenario): Row[] => {
+  const drillOf = () => {
+    const made = disasterFile(setup, { failure: 'array', subject: 'SAN' });
+    const read = readDrill(made.ok && made.file);
+    if (!read.ok) throw new Error(read.problems[0].reason);
+    return read.drill;
+  };
+  const drill = drillOf();
+  const debrief = () => reviewOf(drill, playMoves(drill, 0, drill.variants[0].solution.slice(0, 2), []));
+  return [
+    infoRow(`the drill of Practice it for ${name}`, warmMs(drillOf), 'ms', 'processor time'),
+    infoRow(`its debrief for ${name}`, warmMs(debrief), 'ms', 'processor time'),
+  ];
+};
+
 export const continuityRows = (): Promise<Row[]> => {
   const wholesaler = productDatacenter('wholesaler');
   const verdict = warmMs(() => analyze({ saved: savedAtStart(wholesaler) }));
@@ -92,5 +112,7 @@ export const continuityRows = (): Promise<Row[]> => {
       'ms',
       'processor time',
     ),
+    ...practiceRows('the wholesaler', wholesaler),
+    ...practiceRows('400 VMs', grown(wholesaler)),
   ]);
 };

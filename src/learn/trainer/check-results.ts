@@ -70,13 +70,13 @@ const generatedOf = ({ title, datacenter }: DrillResult['drill']): KnownDrill[] 
 
 /**
  * Returns a fingerprint of an attempt's steps; null if all are at the takeover time, since learners who never start the
- * clock can match by chance.
+ * clock can match by chance. After a disaster the clock waits, so all who follow the runbook match.
  */
 const traceOf = (
-  { identity, takeoverMs }: Drill,
+  { identity, takeoverMs, disaster }: Drill,
   { attempt: { actions, repairs, evidence = [] } }: DrillResult,
 ): string | null =>
-  [...actions, ...repairs, ...evidence].some(({ at }) => at > takeoverMs)
+  !disaster && [...actions, ...repairs, ...evidence].some(({ at }) => at > takeoverMs)
     ? `${identity} ${fold(JSON.stringify([actions, repairs, ...evidence]), FNV_START)}`
     : null;
 

@@ -138,6 +138,8 @@ describe.each<readonly [string, Scenario]>([...SAMPLES, ...COMPANIES])('given %s
       });
       const checks = checkResults([result, neutralResult(result, null).result], []);
       expect(checks.map(({ outcome, reason }) => outcome + reason)).toEqual(['verified', 'verified']);
+      // Two learners who follow the runbook take the same steps at the same times, and have copied nothing.
+      expect(checks[0].trace).toBeNull();
     }
   });
 });

@@ -79,11 +79,14 @@ export const disasterChecksOf = (
       'No service is back later than in the runbook',
       each((it) => ({ downtime: upTo(it.downtimeMs + GRACE_MS) })),
     ),
-    limit(
-      30,
-      'Any delay stays short',
-      each((it) => ({ downtime: sliding(it.downtimeMs + GRACE_MS) })),
-    ),
+    {
+      ...limit(
+        30,
+        'Any delay stays short',
+        each((it) => ({ downtime: sliding(it.downtimeMs + GRACE_MS) })),
+      ),
+      quiet: true,
+    },
     limit(
       20,
       'No more work is lost than in the runbook',

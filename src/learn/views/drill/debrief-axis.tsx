@@ -5,7 +5,14 @@ import { MINUTE, type SimMs } from '../../../simulation/domain/units.ts';
 import { useTimeText } from '../../../console/store/clock.ts';
 import { Icon } from '../../../console/ui/controls/icons.tsx';
 import { useWidth } from '../../../console/ui/layout/use-width.ts';
-import { changeTimesIn, debriefMarksOf, MAX_TICKS, debriefScaleOf, type Mark } from './debrief-layout.ts';
+import {
+  changeTimesIn,
+  debriefMarksOf,
+  MAX_TICKS,
+  debriefScaleOf,
+  type Mark,
+  disasterScaleOf,
+} from './debrief-layout.ts';
 import { wordsIn } from './debrief-notes.ts';
 import { spanText } from '../../../simulation/domain/targets/time-text.ts';
 import './debrief-axis.css';
@@ -106,7 +113,9 @@ function Marks({
             data-flipped={mark.isFlipped || undefined}
             style={placed({ at: mark.place, row: mark.row })}
             title={tip}
-            aria-label={mark.flag ? undefined : tip}
+            aria-label={
+              mark.flag ? undefined : mark.label && mark.label !== mark.text ? `${mark.label}: ${tip}` : tip
+            }
             {...(onShow
               ? { tabIndex: index === 0 ? 0 : -1, onClick: () => onShow(mark.at) }
               : { role: 'img' })}
@@ -166,7 +175,8 @@ function Bar({ lane: { parts }, placeOf, width, end, timeText }: BarProps) {
 export function Axis({ review, name, start, isDisaster, end, onShow, words }: AxisProps & { words: number }) {
   const { timeText, model } = useTexts({ start, isDisaster });
   const [width, ref] = useWidth(980);
-  const { placeOf, ticks, skips } = debriefScaleOf(changeTimesIn(review, start, end));
+  const changes = changeTimesIn(review, start, end);
+  const { placeOf, ticks, skips } = isDisaster ? disasterScaleOf(changes, timeText) : debriefScaleOf(changes);
   const marks = debriefMarksOf(review, { placeOf, width, words });
   const { own, solution, limit } = review;
   const digits = !isDisaster && ticks.every((at) => at % MINUTE === 0) ? 'hh:mm'.length : undefined;

@@ -1,6 +1,6 @@
 /** Lays out the debrief's axis: where each time stands, and which labels have room. Places run from 0 to 1. */
 import type { Lane, LaneStep, Review } from '../../../simulation/domain/exercise/review.ts';
-import { DAY, HOUR, MINUTE, SECOND, type SimMs } from '../../../simulation/domain/units.ts';
+import { HOUR, MINUTE, SECOND, type SimMs } from '../../../simulation/domain/units.ts';
 import { sum } from '../../../lib/format/numbers.ts';
 import { wordsIn } from './debrief-notes.ts';
 
@@ -48,7 +48,7 @@ export const debriefScaleOf = (changes: readonly SimMs[]) => {
       ? 1
       : (LAST * sum(gaps.map(({ from, ms, shown }) => shown * Math.min(1, Math.max(0, at - from) / ms)))) /
         total;
-  const step = TICK_STEPS.find((ms) => total / ms < MAX_TICKS) ?? (total < 2 * DAY ? 6 * HOUR : DAY);
+  const step = TICK_STEPS.find((ms) => total / ms < MAX_TICKS) ?? 6 * HOUR;
   const ticks = [changes[0]];
   for (const { from, ms, shown } of gaps) {
     const first = shown < ms ? from + ms : Math.ceil(from / step) * step;
@@ -57,6 +57,23 @@ export const debriefScaleOf = (changes: readonly SimMs[]) => {
   }
   const skips = gaps.filter(({ ms, shown }) => shown < ms).map(({ from, ms }) => placeOf(from + ms / 2));
   return { placeOf, ticks: ticks.slice(0, MAX_TICKS), skips };
+};
+
+/**
+ * After a disaster, minutes and days stand side by side. A longer period gets more room, but not in proportion, so the
+ * ticks stand at the changes.
+ */
+export const disasterScaleOf = (changes: readonly SimMs[], textOf: (at: SimMs) => string) => {
+  const lengths = changes.slice(1).map((to, index) => (to - changes[index]) ** 0.4);
+  const places = new Map(
+    changes.map((at, index) => [at, (LAST * sum(lengths.slice(0, index))) / (sum(lengths) || 1)]),
+  );
+  const placeOf = (at: SimMs): number => places.get(at) ?? 1;
+  const ticks = [changes[0]];
+  for (const at of changes)
+    if (placeOf(at) - placeOf(ticks.at(-1)!) >= LAST / 12 && textOf(at) !== textOf(ticks.at(-1)!))
+      ticks.push(at);
+  return { placeOf, ticks, skips: [] };
 };
 
 /** A flag, or the steps around one place. Row 0 is next to the lane. Without a `label`, `text` is only a tip. */

@@ -39,9 +39,11 @@ const lossesIn = untilNextEvent((world, { since, orders }) => {
   return lostWorkByService(world, since.servicesAt, new Map(restored));
 });
 
+const namesIn = untilNextEvent((world) => new Set(presentServices(world).map(({ name }) => name)));
+
 /** Returns the readings of a service, or null if it does not exist. */
 export const ofNamedService = (world: World, tally: Tally, name: string) => {
-  if (!presentServices(world).some((service) => service.name === name)) return null;
+  if (!namesIn(world, tally).has(name)) return null;
   const outages = () => serviceOutagesIn(world, tally, name);
   const lengths = () => outages().map((run) => intervalsLengthOf(world, run));
   return {

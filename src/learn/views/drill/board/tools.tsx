@@ -61,7 +61,7 @@ function SkipLabel({ to, awaited }: Extract<NextStep, { kind: 'skip' }>) {
 }
 
 /** Returns a function that runs the clock to an instant, after which it plays on if it did before. */
-const useSkip = () => {
+const useSkip = (staysPaused: boolean) => {
   const store = useStore();
   const { apiFetch, report } = useClient();
   const { mutate, isPending } = useMutation<void, ApiProblem, SimMs>({
@@ -71,7 +71,8 @@ const useSkip = () => {
       await call(apiFetch, 'orderTransport', { body: { kind: 'pause' } });
       const { at } = await call(apiFetch, 'time', {});
       if (to > at) await call(apiFetch, 'orderTransport', { body: { kind: 'advance', ms: to - at } });
-      if (mode === 'playing') await call(apiFetch, 'orderTransport', { body: { kind: 'play' } });
+      if (mode === 'playing' && !staysPaused)
+        await call(apiFetch, 'orderTransport', { body: { kind: 'play' } });
     },
     onError: report,
   });
@@ -84,11 +85,12 @@ type StepsProps = { next: NextStep | null; on: Record<'again' | 'answer' | 'fini
 const LABELS = { again: 'Start again', answer: 'Answer the questions', finish: 'Nothing to skip' };
 
 export function Steps({ next, on }: StepsProps) {
-  const skip = useSkip();
+  const recovery = useRecoverySteps();
+  const skip = useSkip(recovery !== null);
   const run = (step: NextStep) => (step.kind === 'skip' ? skip(step.to) : on[step.kind]());
   const step = next?.kind === 'finish' ? null : next;
   // After a disaster, the blue button must not invite the learner to skip days while machines wait for an order.
-  const isEarly = useRecoverySteps()?.isAnyOpen && step?.kind === 'skip';
+  const isEarly = recovery?.isAnyOpen && step?.kind === 'skip';
   // Both buttons stay whatever they offer, so that the first keeps the focus, and no click lands on the other.
   return (
     <div className="desk-steps">

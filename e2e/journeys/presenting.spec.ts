@@ -1,4 +1,5 @@
 import { expect, test } from '@playwright/test';
+import { LEADING_STORIES } from '../../src/present/story/catalog.ts';
 import { PRESETS } from '../../src/simulation/domain/targets/targets.ts';
 import { Lab } from '../console.ts';
 import { sample } from '../datacenters.ts';
@@ -97,9 +98,9 @@ test('given a board, then the talk comes first, has few words, and prints on one
   const stage = new Stage(page);
   await page.getByRole('button', { name: 'Present', exact: true }).click();
   const stories = stage.menu.getByRole('region', { name: 'Stories' }).getByRole('button');
-  await expect(stories).toHaveCount(8);
+  await expect(stories).toHaveCount(LEADING_STORIES.length);
   await expect(stories.first()).toBeFocused();
-  await expect(stories.locator('.sketch')).toHaveCount(8);
+  await expect(stories.locator('.sketch')).toHaveCount(LEADING_STORIES.length);
   await stage.press('.');
   await expect(stage.sentence).toHaveText('An example: 200 people work with one server.');
   for (let beat = 1; beat < 9; beat += 1) {

@@ -147,3 +147,11 @@ tour('trainer: an agenda, and the grid of a class', async ({ page, look }) => {
   await press(page, 'Record to sign…');
   await both('trainer-record');
 });
+
+tour('trainer: the agenda for the open datacenter', async ({ page, look }) => {
+  await forTrainers(page, 'Agenda for this datacenter');
+  await page.getByRole('button', { name: 'Save as HTML file' }).waitFor();
+  await look('trainer-own-agenda');
+  await page.setViewportSize(PHONE);
+  await look('phone-trainer-own-agenda');
+});

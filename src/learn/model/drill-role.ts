@@ -1,11 +1,15 @@
 /** Tells the drills that are generated for a datacenter from all others. */
-import { nightNumber } from '../../simulation/domain/exercise/drill.ts';
+import { nightNumber, type Drill } from '../../simulation/domain/exercise/drill.ts';
 import { FAILURE_KINDS } from '../../simulation/domain/runbook/runbook.ts';
+import { DRILLS } from './drills.ts';
 
 /** A night on call, or the disaster of one failure of Continuity. */
 export const DRILL_ROLES = ['night', ...FAILURE_KINDS] as const;
 export type DrillRole = (typeof DRILL_ROLES)[number];
 
-/** Takes a drill or its file. */
-export const roleOf = (drill: object): DrillRole | undefined =>
-  nightNumber(String(Reflect.get(drill, 'title'))) === null ? undefined : 'night';
+/** Takes a drill or its file. A disaster that comes with the app is not about the learner's datacenter. */
+export const roleOf = (drill: object): DrillRole | undefined => {
+  const { title, disaster } = drill as Pick<Drill, 'title' | 'disaster'>;
+  if (nightNumber(title) !== null) return 'night';
+  return DRILLS.some((bundled) => bundled.title === title) ? undefined : disaster?.failure;
+};

@@ -21,15 +21,16 @@ import { madeAgenda, receivedAgenda, SAMPLES, sampleSetup } from './testing/agen
 const rolesIn = (file: object) => receivedAgenda(file).drills.map(({ drill }) => roleOf(drill));
 
 it.each(eachNth(6, SAMPLES.slice(1)))(
-  'given the sample %s, then its agenda has its lessons and three nights, and its setup once',
+  'given the sample %s, then its agenda has its lessons, each disaster or a reason, three nights, and its setup once',
   (id) => {
     const setup = sampleSetup(id);
-    const { file } = madeAgenda(setup);
+    const { file, leftOut } = madeAgenda(setup);
     const read = receivedAgenda(file);
     const nights = read.drills.map(({ drill }) => drill).filter((drill) => roleOf(drill) === 'night');
 
     expect(read.setup).toEqual(setup);
     expect(read.items.slice(0, -read.drills.length)).toEqual(lessonsFor(setup));
+    expect(read.drills.length + leftOut.length).toBe(4 + 3);
     expect(new Set(nights.map(({ variants }) => variants[0].name)).size).toBe(3);
     expect(JSON.stringify(file).split('"logicalCpus"')).toHaveLength(setup.hosts.length + 1);
     const first = nightFile(setup, 1);
@@ -40,7 +41,18 @@ it.each(eachNth(6, SAMPLES.slice(1)))(
 it('given a datacenter without machines, then its agenda has only lessons, and says why', () => {
   const { file, leftOut } = madeAgenda(sampleSetup('bare-hosts'));
   expect(receivedAgenda(file).drills).toEqual([]);
-  expect(leftOut).toContainEqual(expect.stringMatching(/^Nights on call: No virtual machine/));
+  expect(leftOut).toEqual([
+    expect.stringMatching(/^Disasters: .* no service/),
+    expect.stringMatching(/^Nights on call: No virtual machine/),
+  ]);
+});
+
+it('given backups that ransomware reaches, then that disaster is left out with its reason, until a store survives', () => {
+  const setup = sampleSetup('wholesaler');
+  const { file, leftOut } = madeAgenda(setup);
+  expect(rolesIn(file)).toEqual(['host', 'array', 'site', 'night', 'night', 'night']);
+  expect(leftOut).toEqual([expect.stringMatching(/^Ransomware: There is no way back for Picking/)]);
+  expect(rolesIn(ownAgenda()).slice(0, 4)).toEqual(['host', 'array', 'site', 'ransomware']);
 });
 
 const RUNBOOK = {
@@ -56,7 +68,12 @@ const RUNBOOK = {
   contacts: [{ name: 'Tobias Quast', phone: '555-0142', roles: ['manager', 'administrator'] }],
   notes: 'The key is under the flowerpot.',
 };
-const COMPANY = sampleSetup('wholesaler', { name: 'Brightwater Foods', realNames: true, runbook: RUNBOOK });
+const COMPANY = sampleSetup('wholesaler', {
+  name: 'Brightwater Foods',
+  realNames: true,
+  runbook: RUNBOOK,
+  backupStores: [{ name: 'Coldvault', protection: 'immutable' }],
+});
 const ownAgenda = (): AgendaFile => once('own agenda', () => madeAgenda(COMPANY).file);
 const neutralCopy = (): AgendaFile => once('neutral agenda', () => neutralAgenda(ownAgenda()).file);
 
@@ -84,6 +101,9 @@ it('given the agenda that an earlier version made, then it has its setup and the
   expect(read.setup?.name).toBe('Food wholesaler');
   expect(read.drills.map(({ drill }) => drill.identity)).toMatchInlineSnapshot(`
     [
+      "157b20c38f89316f",
+      "cbfeb3ee3a2285e6",
+      "5c8cd1bfa79c0f94",
       "48d1facbd13e509b",
       "cd3b4661d28731c5",
       "183a076261f01208",
@@ -118,7 +138,7 @@ describe('given an agenda for a company with a runbook', () => {
     ...[...hosts, ...vms, ...services, ...sites]
       .map(({ name }) => name)
       .filter((name) => !ROLE_SERVICES.includes(name)),
-    ...'Brightwater Ingeborg Quast 555-0142 flowerpot'.split(' '),
+    ...'Brightwater Coldvault Ingeborg Quast 555-0142 flowerpot'.split(' '),
   ];
   const secretsIn = (data: object) => {
     const text = JSON.stringify(data);

@@ -1,9 +1,13 @@
 /** Makes the agenda for being on call in a datacenter: its lessons, its disasters, and three nights. */
 import { nightNumber } from '../../simulation/domain/exercise/drill.ts';
 import { AGENDA_FORMAT } from '../../simulation/domain/exercise/formats.ts';
+import { rowsOf } from '../../simulation/domain/runbook/rows.ts';
+import { FAILURE_KINDS } from '../../simulation/domain/runbook/runbook.ts';
+import { FAILURE_TITLES } from '../../simulation/domain/runbook/strike.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
 import { parseScenario } from '../../simulation/scenario/parse.ts';
 import { toFile } from '../../simulation/scenario/to-file.ts';
+import { disasterFiles } from '../drill/disaster/disaster.ts';
 import { nightFile } from '../drill/on-call/night.ts';
 import type { DrillFile } from '../drill/schema.ts';
 import {
@@ -58,12 +62,23 @@ export function* agendaFor(setup: Scenario): Generator<AgendaProgress, AgendaDra
     file: { format: AGENDA_FORMAT, title: titleFor(setup), datacenter, items: [...items] },
     leftOut: [...leftOut],
   });
+  let done = 0;
+  const progress = (text: string) => ({
+    draft: draft(),
+    fraction: done++ / (FAILURE_KINDS.length + NIGHTS),
+    text,
+  });
+  const hasServices = rowsOf(setup).length > 0;
+  if (!hasServices) leftOut.push('Disasters: The datacenter has no service that could go down.');
+  for (const failure of hasServices ? FAILURE_KINDS : []) {
+    yield progress(`Playing “${FAILURE_TITLES[failure]}”…`);
+    const disaster = disasterFiles(setup, [failure]).at(0);
+    if (disaster?.ok) items.push(packedItem(disaster.file, datacenter));
+    else if (disaster) leftOut.push(`${disaster.title}: ${disaster.reason} ${disaster.next}`);
+    else leftOut.push(`${FAILURE_TITLES[failure]}: This failure hits no running virtual machine.`);
+  }
   for (let count = 0; count < NIGHTS; count += 1) {
-    yield {
-      draft: draft(),
-      fraction: (NIGHTS + count) / (2 * NIGHTS),
-      text: `Preparing night ${count + 1}…`,
-    };
+    yield progress(`Preparing night ${count + 1}…`);
     const night = nightAfter(setup, draft().file);
     if (!night.ok) {
       leftOut.push(`${count === 0 ? 'Nights' : 'Further nights'} on call: ${night.reason}`);

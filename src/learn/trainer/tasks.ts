@@ -13,7 +13,7 @@ import { drillIn, readHandIn } from './received.ts';
 import { recordDraft } from './record.ts';
 import { writeResult } from './result-file.ts';
 import { tryDraft } from './try-draft.ts';
-import { disasterFile, disasterFiles } from '../drill/disaster/disaster.ts';
+import { disasterFile } from '../drill/disaster/disaster.ts';
 
 /** Reads a file, or the end of a link if `from` is a string. */
 const contentOf = (from: Blob | string) => (typeof from === 'string' ? contentOfLink(from) : readBlob(from));
@@ -37,7 +37,6 @@ export const trainerTasks = {
   agendaFor,
   furtherNight,
   disasterFile,
-  disasterFiles,
   nameTableOf,
   neutralDrill,
   neutralAgenda,

@@ -83,7 +83,8 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: LazyF
     run,
     dialog: null,
   });
-  const open = (dialog: OpenedDialog | null) => setOpened({ run, dialog });
+  // Reads the run at the call, because a dialog that has replaced the datacenter can lead on to another.
+  const open = (dialog: OpenedDialog | null) => setOpened({ run: store.getState().datacenter?.run, dialog });
   const dialog = opened.run === run ? opened.dialog : outlasting(opened.dialog);
   const inject = (on: string | null) => open({ kind: 'break', on });
   const showFaults = () => open({ kind: 'faults' });

@@ -2,6 +2,7 @@
 import { useCallback } from 'react';
 import { useOpening } from '../../../console/api-hooks/opening.ts';
 import type { LazyFiles } from '../../../console/datacenters/lazy-files.ts';
+import { useStore } from '../../../console/store/hooks.tsx';
 import { openSetup } from './open-setup.ts';
 import { LearnerDialog } from '../../views/agenda/learner-dialog.tsx';
 import type { ReadAgenda } from '../../trainer/agenda-file.ts';
@@ -34,9 +35,12 @@ function Confirm({
   onClose,
 }: Omit<IncomingAgendaProps, 'from'> & { read: ReadAgenda & { ok: true } }) {
   const agendas = useAgendas((state) => state.agendas);
+  const store = useStore();
   const { start, problem, isLost, kept } = useOpening(async (choose: () => void, keep) => {
     for (const drill of read.drills) await saveDrill(drill);
-    const opened = read.setup ? await openSetup(await files(), read.setup, keep) : ({ ok: true } as const);
+    const opened = read.setup
+      ? await openSetup(await files(), store, read.setup, keep)
+      : ({ ok: true } as const);
     if (opened.ok) choose();
     return opened;
   }, onLearn);

@@ -15,9 +15,9 @@ it("given a learner's own datacenter, when an agenda opens twice around a drill,
   const setup = sampleSetup('wholesaler', { name: 'Brightwater Foods' });
   await tab.until(files.mine.open({ scenario: sampleSetup('two-node', { name: 'Mine' }), past: null }, true));
 
-  await tab.until(openSetup(files, setup, true));
+  await tab.until(openSetup(files, tab.store, setup, true));
   await tab.until(beginDrill(files.exercises, drillJson('empty-a-host'), true));
-  await tab.until(openSetup(files, setup, true));
+  await tab.until(openSetup(files, tab.store, setup, true));
   expect(await tab.until(files.mine.isExerciseOpen())).toBe(true);
   await tab.until(files.exercises.leave());
 

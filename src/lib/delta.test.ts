@@ -14,8 +14,8 @@ const { value: json } = fc.letrec((tie) => ({
   ),
 }));
 
-it('given any two values, when their stored delta is applied to the first, then it gives the second', () => {
-  fc.assert(
+it('given any two values, when their stored delta is applied to the first, then it gives the second', async () => {
+  await fc.assert(
     fc.property(json, json, (from, to) => {
       expect(withDelta(from, asJson(deltaOf(from, to) ?? null))).toEqual(to);
       expect(deltaOf(to, asJson(to))).toBeUndefined();

@@ -6,6 +6,7 @@ import type { Fault } from '../../../simulation/domain/faults.ts';
 import type { Film } from '../../../simulation/domain/film/film.ts';
 import { paceOf } from '../../../simulation/domain/film/pace.ts';
 import { DAY, HOUR, MINUTE, SECOND } from '../../../simulation/domain/units.ts';
+import { answer } from '../../../simulation/engine/answers/queries.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 import { nameOfIn } from '../../store/name-of.ts';
 import { cardOf } from '../picture/card.ts';
@@ -105,6 +106,19 @@ describe('an attack on the wholesaler', () => {
     // The domain controller went back six days, which is nobody's work.
     expect(opened.overviewHeadline(film).detail).toContain('up to 10 h 30 min of saved work was lost');
     expect(newsOf(opened).loss).toEqual({ all: [], maxMs: 10.5 * HOUR + 10 * SECOND });
+  });
+
+  it('given a recovery by hand, when the directory is back, then the headline says that the others have a backup', () => {
+    const opened = struck('wholesaler', ATTACK, [CLOUD]);
+    const { engine } = opened;
+    engine.runUntil(5 * HOUR);
+    engine.order('containAttack', {});
+    engine.runUntil(78 * HOUR);
+    engine.order('recoverDirectory', {});
+    const film = answer(engine, 'film', { since: engine.world.now })!;
+    engine.runUntil(film.to);
+    expect(film.outcome).toBe('someStayDown');
+    expect(opened.overviewHeadline(film).detail).toContain('13 machines have a backup');
   });
 });
 

@@ -130,6 +130,9 @@ const ended = (situation: HeadlineContext): Account | null => {
   if (film?.outcome !== 'someStayDown' || film.ending!.at > state.at) return null;
   const { parts, machine, ms } = film.ending!;
   const lost = withoutCopyIn(state);
+  // After a single step of a recovery, the other machines only wait for theirs.
+  if (lost.length === 0 && lostMachinesIn(state).some(({ blocker }) => blocker.step === 'unordered'))
+    return null;
   const down = downServices(situation);
   const staying = down.length === 1 ? [`${down[0]} stays down`] : [];
   const result = `After ${formatDuration(ms)}, ${workingText(situation)}`;

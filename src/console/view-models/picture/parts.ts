@@ -34,7 +34,10 @@ type Framed = Pick<ClusterFrame, 'cluster' | 'hosts'>;
 const isUsedBy = (lun: Lun, { cluster, hosts }: Framed, tables: Tables): boolean => {
   if (lun.cluster !== null) return lun.cluster === cluster;
   if (lun.kind === 'vmfs') return isDatastoreOf(lun, hosts, tables);
-  const host: HostId | undefined = lun.mountedOn ?? tables.vms.get(lun.vms[0])?.lastHost;
+  const host: HostId | undefined =
+    lun.mountedOn ??
+    tables.vms.get(lun.vms[0])?.lastHost ??
+    tables.hosts.values().find(({ replicaServer }) => replicaServer?.lun === lun.id)?.id;
   return host === undefined || hosts.includes(host);
 };
 

@@ -110,7 +110,9 @@ export function ArrayBoxView({
         {cause ? <Icon name={CAUSE_ICONS[cause]} /> : <StateShape state={array.state} />}
         <span className="stage-shelf-name">
           {firstThatFits(
-            array.state === 'fine' ? [name, 'Storage'] : [`${name}: ${array.word}`, array.word, name],
+            array.state === 'fine'
+              ? [name, 'Storage']
+              : [`${name}: ${array.word}`, `Storage: ${array.word}`, array.word, name],
             width,
           )}
         </span>

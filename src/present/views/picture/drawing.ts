@@ -24,6 +24,7 @@ import { isBare, type PlacedPanel, type StagePanel, type StageView } from './pan
 import { replicaMarksIn, type ReplicaMarks } from './replicas.ts';
 import { stageServersOf, type StageServer } from './servers.ts';
 import { pathWiresOf, arrayBoxesOf, storageLabelsOf, type ArrayBox } from './storage.ts';
+import { stageStoresOf, type StageStore } from './stores.ts';
 import { tieMarks } from './ties.ts';
 import { withTwoWriters } from './two-writers.ts';
 import { voteLabels } from './votes.ts';
@@ -40,6 +41,7 @@ export type DrawnPanel = PlacedPanel & {
 /** The layouts of `rows`, and `marks`, are in pixels, and all else in the stage's units. */
 export type Drawing = {
   panels: DrawnPanel[];
+  stores: StageStore[];
   size: Size;
   rows: StageWork[];
   marks: FlowMarks;
@@ -157,5 +159,11 @@ export const drawingOf = (instant: Instant, whole: StageView, room: Size): Drawi
   };
   const panels = placed.map((panel) => draw(panel, shared));
   const size = { w: room.w, h: Math.max(...layouts.map(({ h }) => h)) * PIXEL };
-  return { panels, size, rows, marks: workMarksOf(rows, panels) };
+  return {
+    panels,
+    stores: stageStoresOf(layouts, instant.state),
+    size,
+    rows,
+    marks: workMarksOf(rows, panels),
+  };
 };

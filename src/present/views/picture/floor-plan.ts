@@ -3,6 +3,7 @@
  * Each panel gets a zone of the layout, or one for each of its sites.
  */
 import type { HostId } from '../../../simulation/domain/ids.ts';
+import { shownStoresIn } from '../../../console/store/selectors/storage/shown-stores.ts';
 import {
   bottomOf,
   centerOf,
@@ -16,11 +17,18 @@ import {
   type PictureLayout,
   type ZoneLayout,
 } from '../../../console/view-models/layout/layout.ts';
-import { FULL, TARGET, type Measures, type Zone } from '../../../console/view-models/layout/structure.ts';
+import {
+  FULL,
+  TARGET,
+  type Measures,
+  type Structure,
+  type Zone,
+} from '../../../console/view-models/layout/structure.ts';
 import { flowsBetween } from '../../../console/view-models/picture/replica-flows.ts';
 import { around, fromPixels, PIXEL, toPixels } from './geometry.ts';
 import type { HostArea } from './host-areas.ts';
 import { hasPeople, isBare, type StagePanel } from './panel.ts';
+import { storeColumnOf, storePlacesOf, withStores } from './store-places.ts';
 
 /** `tank` is the room for virtual machines, and `pool` that for the copies and drives of a storage pool. */
 export type HostCell = {
@@ -126,14 +134,14 @@ const hasDiskRow = ({ view, rooms }: StagePanel): boolean => {
 
 const layoutFor = (
   panels: readonly StagePanel[],
-  zones: Zone[],
+  places: Pick<Structure, 'zones' | 'outside'>,
   room: Box,
   measures: Measures,
 ): PictureLayout => {
   const [{ view }] = panels;
   const switches = panels.flatMap(({ parts }) => parts.switches.filter(({ carriesWork }) => carriesWork));
   const structure = {
-    zones,
+    ...places,
     services: hasPeople(view) ? view.services!.length : null,
     switches:
       hasPeople(view) && view.isLive ? [...new Map(switches.map((one) => [one.id, one])).values()] : [],
@@ -208,13 +216,21 @@ export const floorPlan = (
   room: Size,
 ): { layouts: PictureLayout[]; plans: FloorPlan[] } => {
   const isPortrait = isUpright(room);
-  const share = isPortrait ? { ...room, h: room.h / groups.length } : { ...room, w: room.w / groups.length };
+  const [{ state, view }] = groups[0];
+  const { column, others, w } = storeColumnOf(shownStoresIn(state), room, isPortrait);
+  const share = isPortrait ? { w, h: room.h / groups.length } : { ...room, w: w / groups.length };
   const layouts: PictureLayout[] = [];
   const plans = groups.flatMap((panels, place) => {
     const corner = isPortrait ? { x: 0, y: (layouts.at(-1)?.h ?? 0) * PIXEL } : { x: place * share.w, y: 0 };
     const measures = measuresOf(panels, share, isPortrait || groups.length > 1);
     const zones = panels.map(zonesOf);
-    const layout = layoutFor(panels, zones.flat(), { ...corner, ...share }, measures);
+    const stores = storePlacesOf(
+      zones.flat(),
+      place === 0 ? others : [],
+      isBare(view) && !isPortrait && view.camera.detail === null,
+    );
+    const rows = layoutFor(panels, stores.structure, { ...corner, ...share }, measures);
+    const layout = withStores(rows, stores.besideArrays, place === 0 ? column : []);
     layouts.push(layout);
     return panels.map((panel, i) => {
       const first = zones.slice(0, i).flat().length;
@@ -222,7 +238,7 @@ export const floorPlan = (
       return planOf(panel, own, panels.length === 1 ? corner.y / PIXEL : own[0].box.y - measures.heading!);
     });
   });
-  return { layouts, plans: groups[0][0].view.camera.hasMemory ? toOneScale(plans) : plans };
+  return { layouts, plans: view.camera.hasMemory ? toOneScale(plans) : plans };
 };
 
 /** Returns the route from a host down to `y`, at `x` or from its middle. It passes lower rows beside the host. */

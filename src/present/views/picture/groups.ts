@@ -2,7 +2,10 @@
 import type { UsedService } from '../../../simulation/domain/services/work.ts';
 import type { DatacenterState } from '../../../console/store/datacenter-store.ts';
 import type { StageFrame } from './framing.ts';
-import { panelOf, type StagePanel, type StageView } from './panel.ts';
+import { isBare, panelOf, type StagePanel, type StageView } from './panel.ts';
+
+/** The name of a cluster means nothing to an audience that is not technical. */
+const isNamedEnough = (view: StageView): boolean => isBare(view) && view.camera.sides.length === 0;
 
 /** Panels that are a site each carry their labels beside the names of the sites, which saves the height of a heading. */
 const withLabelsInSites = (panels: StagePanel[]): StagePanel[] =>
@@ -10,7 +13,11 @@ const withLabelsInSites = (panels: StagePanel[]): StagePanel[] =>
     ? panels.map(({ label, rooms: [site], ...panel }) => ({
         ...panel,
         label: '',
-        rooms: [{ ...site, label: label.includes(site.label) ? label : `${site.label}: ${label}` }],
+        rooms: [
+          isNamedEnough(panel.view)
+            ? site
+            : { ...site, label: label.includes(site.label) ? label : `${site.label}: ${label}` },
+        ],
       }))
     : panels;
 

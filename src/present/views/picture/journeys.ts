@@ -146,18 +146,23 @@ export const journeysOf = (
 
 /** Draws the backup from which a machine is being restored, or was just restored, with an arrow to the machine's host. */
 export const backupMarks = (panel: PlacedPanel): Partial<StageMarks> => {
-  const machine = panel.machines.find(
-    ({ vm }) =>
-      (vm.backupWork && isRestore(vm.backupWork)) ||
-      (vm.lastRestore !== null && vm.lastRestore.point !== null && vm.lastRestore.at >= panel.view.newsSince),
+  // After a disaster, many machines are restored, and an arrow to just one of them would single it out.
+  const newsSince = panel.state.tables.disasters.size > 0 ? Infinity : panel.view.newsSince;
+  const busy = panel.machines.find(
+    ({ vm }) => (vm.backupWork && isRestore(vm.backupWork)) || vm.loss?.rebuild?.work?.stage === 'copying',
   );
+  const machine =
+    busy ??
+    panel.machines.find(
+      ({ vm: { lastRestore } }) => lastRestore && lastRestore.point !== null && lastRestore.at >= newsSince,
+    );
   if (!machine) return {};
   const [cell, lane] = [cellOf(panel, machine.host)!, hostLaneOf(panel, machine.host)];
   const [x, y] = [
     centerOf(cell.box) + (centerOf(cell.box) > centerOf(lane) ? -1 : 1) * 0.4 * cell.box.w,
     lane.y + LINE,
   ];
-  const tone = machine.vm.backupWork ? 'busy' : 'good';
+  const tone = busy ? 'busy' : 'good';
   return {
     wires: [{ points: [{ x, y }, ...wayDown(cell, y).toReversed()], tone, form: 'flow', way: 'backup' }],
     labels: [{ texts: ['From the backup', 'Backup'], tone, x }],

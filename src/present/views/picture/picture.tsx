@@ -16,6 +16,7 @@ import type { StageView } from './panel.ts';
 import { ServerBox } from './server-box.tsx';
 import { Piled } from './shapes.tsx';
 import { ArrayBoxView } from './array-box.tsx';
+import { StoreBox } from './store-box.tsx';
 import { TargetButtons, type PickedTarget } from './target-buttons.tsx';
 import { clickTargetsOf } from './targets.ts';
 import { useSize } from './use-size.ts';
@@ -50,7 +51,7 @@ export function StagePicture({ view, speed, onPick }: PictureProps) {
     voters: useDerived(voters),
   };
   const { zoom, ...room } = useSize(ref);
-  const { panels, size, rows, marks } = drawingOf(instant, view, room);
+  const { panels, stores, size, rows, marks } = drawingOf(instant, view, room);
   const inPixels = { zoom, width: size.w / PIXEL, height: Math.floor(size.h / PIXEL) };
   const staffed = rows.filter(({ tiles }) => tiles.length > 0);
   // A row of services is read out with the first panel that it covers.
@@ -95,6 +96,9 @@ export function StagePicture({ view, speed, onPick }: PictureProps) {
           </div>
         ))}
       </Piled>
+      {stores.map((store) => (
+        <StoreBox key={store.id} store={store} />
+      ))}
       <div className="stage-flow" style={inPixels}>
         <FlowLayer marks={marks} speed={speed} />
       </div>

@@ -1,11 +1,12 @@
 /** A host on the stage: its state in a few words, its vote, and its machines. */
 import { hostRowOf, type HostRow } from '../../../console/view-models/picture/host-rows.ts';
 import { TONES, type PartState } from '../../../console/view-models/picture/part-state.ts';
-import { copiesByHost, replicaNotes } from '../../../console/view-models/picture/replicas.ts';
+import { copiesByHost, isReplicaLost, replicaNotes } from '../../../console/view-models/picture/replicas.ts';
 import { shortName } from '../../../console/view-models/picture/short-names.ts';
 import type { Host } from '../../../simulation/domain/records/hardware.ts';
 import type { Vm } from '../../../simulation/domain/records/virtual-machines.ts';
 import { HOUR, MINUTE } from '../../../simulation/domain/units.ts';
+import { hasLostFiles } from '../../../console/store/selectors/storage/shown-stores.ts';
 import { storagePaths } from '../../../console/store/selectors/storage/storage-paths.ts';
 import type { Voter } from '../../../console/store/selectors/clusters/voters.ts';
 import { formatQuantity } from '../../../lib/format/format.ts';
@@ -49,8 +50,9 @@ export type StageServer = HostCell &
 /** How long a restart stays highlighted. In a story, that is long enough for every host of a cluster to have its turn. */
 const RESTART_IS_NEWS_MS = { story: 2 * HOUR, live: 10 * MINUTE };
 
-/** Whether a host was recently restarted. False after a later fault, because the restart would look like its result. */
-const wasRestarted = ({ id, power }: Host, { state: { events, at }, view }: PlacedPanel): boolean =>
+/** Whether a host was recently restarted. False after a later fault, because the restart would look like its result, and while machines have no files. */
+const wasRestarted = ({ id, power }: Host, { state, state: { events, at }, view }: PlacedPanel): boolean =>
+  !hasLostFiles(state) &&
   power.kind === 'on' &&
   power.since > 0 &&
   at - power.since < RESTART_IS_NEWS_MS[view.isLive ? 'live' : 'story'] &&
@@ -69,7 +71,7 @@ const briefWarning = (host: Host): string[] => {
  * Returns the worst note on a host's replicas and, as a shorter text, their number. The arrow between the sites shows
  * their health.
  */
-const replicaTexts = (vms: readonly Vm[] = []): string[] => {
+const replicaTexts = (vms: readonly Vm[]): string[] => {
   const [one, several] = vms.every(({ replica }) => replica!.mode === 'Primary')
     ? ['Replica', 'Replicas']
     : ['Copy', 'Copies'];
@@ -151,10 +153,11 @@ export const stageServersOf = (panel: PlacedPanel, voters: readonly Voter[]): St
     const hasBay = (isDead || hasMemory) && machines.some(({ vm }) => panel.awaited.includes(vm.id));
     const isCrowded = hasBay && textWidth(host.name) > cell.tank.w - BAY_WIDTH - 1;
     const filled = { ...cell, ...status, ...stageTilesOf(panel, cell, isDead), hasMemory };
+    const replicas = (copies.get(host.id) ?? []).filter((vm) => !isReplicaLost(vm, tables));
     const isUp = filled.state === 'fine' || filled.state === 'atRisk';
     return {
       ...filled,
-      replicaTiles: isUp ? replicaTilesOf(copies.get(host.id) ?? [], freeSpaceOf(filled), panel) : [],
+      replicaTiles: isUp ? replicaTilesOf(replicas, freeSpaceOf(filled), panel) : [],
       name: isNarrow || isCrowded ? shortName(host.name, names) : host.name,
       row,
       cause,
@@ -162,7 +165,7 @@ export const stageServersOf = (panel: PlacedPanel, voters: readonly Voter[]): St
       machines,
       hasBay,
       isOff: host.power.kind !== 'on',
-      replicas: replicaTexts(copies.get(host.id)),
+      replicas: replicas.length === 0 && copies.has(host.id) ? ['Replicas lost'] : replicaTexts(replicas),
       free: host.power.kind === 'on' && tellsMemory ? row.free : '',
       hasVote: voter
         ? voter.votes || (voter.current && parts.sides.some(({ hosts }) => hosts.includes(host.id)))

@@ -19,7 +19,7 @@ import type { ArrayPart, PathsPart } from '../../../console/view-models/picture/
 import { lookUpId } from '../../../console/view-models/picture/topology.ts';
 import type { Lun } from '../../../simulation/domain/records/hardware.ts';
 import { sum } from '../../../lib/format/numbers.ts';
-import { isPartSlow, type DrawnCause } from './causes.ts';
+import { DAMAGE_CAUSES, isPartSlow, type DrawnCause } from './causes.ts';
 import { wayDown, type DiskArea } from './floor-plan.ts';
 import type { StageMachine } from './machines.ts';
 import { stageLabelOf, wireOf, type StageLabel, type Wire } from './marks.ts';
@@ -157,18 +157,19 @@ export const arrayBoxesOf = (panel: PlacedPanel): ArrayBox[] => {
   const { camera, isLive } = panel.view;
   return panel.plan.shelves.map(({ id, rect, label, disks: area }: DiskArea) => {
     const whole = parts.arrays.find((one) => one.id === id)!;
+    const { damage } = tables.arrays.get(whole.id)!;
     const controllers = whole.controllers.filter(({ state }) => isLive || state !== 'fine');
     const array = {
       ...whole,
       controllers,
-      word: isBare(panel.view) ? (PLAIN_WORDS[whole.state] ?? whole.word) : whole.word,
+      word: isBare(panel.view) && !damage ? (PLAIN_WORDS[whole.state] ?? whole.word) : whole.word,
     };
     const common = {
       array,
       rect,
       label,
       area,
-      cause: isPartSlow(id, panel.state) ? ('slow' as const) : undefined,
+      cause: damage ? DAMAGE_CAUSES[damage] : isPartSlow(id, panel.state) ? ('slow' as const) : undefined,
     };
     if (array.pool) return { ...common, ...inServers(array, rect, panel), isShared: true };
     const disks = luns

@@ -14,7 +14,14 @@ import { formatCount, formatQuantity } from '../../lib/format/format.ts';
 import { sum } from '../../lib/format/numbers.ts';
 import { questionParts } from './answers.ts';
 import { causesLeftIn, type Harm } from './harm/handover.ts';
-import { allowedBy, harmsIn, describeHarms, lastingHarmsIn, harmsToSparedIn } from './harm/harms.ts';
+import {
+  allowedBy,
+  harmsAfterDisasterIn,
+  harmsIn,
+  describeHarms,
+  lastingHarmsIn,
+  harmsToSparedIn,
+} from './harm/harms.ts';
 import { playSolution, type PlayedAttempt } from './play.ts';
 import type { DrillRun } from './run.ts';
 import type { ScorePart } from './score.ts';
@@ -92,7 +99,12 @@ export const lapsesIn = (drill: Drill, played: PlayedAttempt): Record<'causes' |
     id: one.id,
     text: `Not repaired: ${faultText(played.run, one)}.`,
   })),
-  harms: unexcused(drill, played, drill.disaster ? harmsToSparedIn : harmsIn, allowedBy),
+  harms: unexcused(
+    drill,
+    played,
+    (run) => (drill.disaster ? harmsAfterDisasterIn(run, drill.disaster) : harmsIn(run)),
+    allowedBy,
+  ),
 });
 
 /**

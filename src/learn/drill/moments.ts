@@ -128,7 +128,7 @@ export const momentsOf = (
   played: PlayedAttempt,
   steps = comparedStepsOf(drill, played),
 ): Moments => {
-  const parting = drill.disaster && partingIn(drill, played, steps);
+  const parting = drill.disaster?.runbook && partingIn(drill, played, steps);
   if (parting) return parting;
   const { repairs } = chargedIn(drill, played);
   const priced = steps

@@ -1,4 +1,5 @@
 /** Collects the harm that a run did. */
+import type { KnownDisaster } from '../../../simulation/domain/exercise/drill.ts';
 import type { DrillRun } from '../run.ts';
 import { damageIn, neglectIn, type Harm } from './handover.ts';
 import { interruptionsIn } from './interruptions.ts';
@@ -27,6 +28,15 @@ export const harmsToSparedIn = (run: DrillRun): Harm[] => {
     return kind === 'deleted' || !hit.has(name.join(' '));
   });
 };
+
+/**
+ * Returns the harm that counts at the end of a disaster. A runbook is compared by its services alone. A drill without one
+ * has a task like any other, so it also counts what is left weaker.
+ */
+export const harmsAfterDisasterIn = (run: DrillRun, { runbook }: KnownDisaster): Harm[] => [
+  ...harmsToSparedIn(run),
+  ...(runbook ? [] : harmsIn(run).filter(({ id }) => !LASTING.has(id.split(' ')[0]))),
+];
 
 /** A task that allows one kind of harm to an object also allows these lesser kinds. */
 const LESSER: Partial<Record<string, string[]>> = {

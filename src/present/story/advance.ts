@@ -58,6 +58,9 @@ const MAX_INSTANTS = 20_000;
 /** With this step, `MAX_INSTANTS` still covers a day. */
 const SERVICE_STEP_MS = 5 * SECOND;
 
+/** How long a scene may last after its last action. */
+const LIMITS = { usual: { ms: DAY, text: 'a day' }, afterDisaster: { ms: 30 * DAY, text: '30 days' } };
+
 /** Plays a scene to its end and calls `onInstant` after every instant. Returns false after reporting why it has no end. */
 export const advanceScene = (
   take: Take,
@@ -68,7 +71,7 @@ export const advanceScene = (
   const { engine, tally } = take;
   const steps = agendaOf(take, scene).map((planned) => stepOf(take, planned, report));
   const player = createPlayer(engine, steps);
-  const latest: SimMs = (steps.at(-1)?.at ?? engine.world.now) + DAY;
+  const lastActionAt: SimMs = steps.at(-1)?.at ?? engine.world.now;
   const until = scene.until.map(toCondition);
   const isUnmet = (condition: (typeof until)[number]) => unmet(engine.world, tally, condition).length > 0;
   const missing = () => until.flatMap((condition) => unmet(engine.world, tally, condition));
@@ -86,10 +89,11 @@ export const advanceScene = (
     // No event signals that a service has recovered, so poll.
     const soon = left?.every((one) => 'service' in one) ? engine.world.now + SERVICE_STEP_MS : Infinity;
     const next = Math.min(player.nextAt() ?? Infinity, soon);
-    if (next > latest) {
+    const limit = Object.keys(engine.world.disasters).length > 0 ? LIMITS.afterDisaster : LIMITS.usual;
+    if (next > lastActionAt + limit.ms) {
       report(
         ['until'],
-        `The beat does not end within a day: ${missing().join('; ')}.`,
+        `The beat does not end within ${limit.text}: ${missing().join('; ')}.`,
         'Change the condition, or add the action that makes it true.',
       );
       return false;

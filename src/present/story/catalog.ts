@@ -12,6 +12,7 @@ export const LEADING_STORIES = [
   'updates-during-office-hours',
   'a-site-goes-dark',
   'the-last-five-minutes',
+  'the-backups-are-gone',
   'the-same-jobs-on-hyper-v',
 ];
 
@@ -141,8 +142,8 @@ export const STORIES: readonly (StoryCard & { id: string; sketch: Sketch[] })[] 
     audience: 'Managers who ask what a fire would cost',
     shows: 'How much work is lost with a site, and how long users wait for the other one',
     sketch: [
-      { hosts: 4, storage: 'sites', part: 'site', lost: 2, work: 'copy' },
-      { hosts: 4, part: 'site', lost: 4 },
+      { hosts: 4, storage: 'sites', part: 'ruinedSite', lost: 2, work: 'copy' },
+      { hosts: 4, part: 'ruinedSite', lost: 4 },
     ],
   },
   {
@@ -235,7 +236,7 @@ export const STORIES: readonly (StoryCard & { id: string; sketch: Sketch[] })[] 
     id: 'a-site-goes-dark',
     title: 'When a site goes dark',
     takes: '1 minute',
-    audience: 'Managers who ask what a fire would cost',
+    audience: 'Managers who ask what the loss of a site would cost',
     shows: 'How a cluster with a synchronous copy and a cloud witness fails over to its other site',
     sketch: [{ hosts: 4, storage: 'sites', part: 'site', lost: 2, hasVotes: true }],
   },
@@ -245,7 +246,18 @@ export const STORIES: readonly (StoryCard & { id: string; sketch: Sketch[] })[] 
     takes: '3 minutes',
     audience: 'Anyone whose second site is Hyper-V Replica',
     shows: 'What a replica is, how much work it loses, and what it costs beside a backup',
-    sketch: [{ hosts: 3, storage: 'sites', part: 'site', lost: 2, work: 'copy' }],
+    sketch: [{ hosts: 3, storage: 'sites', part: 'ruinedSite', lost: 2, work: 'copy' }],
+  },
+  {
+    id: 'the-backups-are-gone',
+    title: 'When the backups are gone',
+    takes: '5 minutes',
+    audience: 'Directors who have been told that there is a backup',
+    shows: 'How ransomware takes the copies, too, and what one purchase changes',
+    sketch: [
+      { hosts: 4, storage: 'sites', part: 'locked' },
+      { hosts: 4, storage: 'sites', part: 'locked' },
+    ],
   },
   {
     id: 'the-same-jobs-on-hyper-v',

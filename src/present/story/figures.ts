@@ -24,6 +24,7 @@ import {
   versionIn,
 } from '../../simulation/engine/business/figures/figures.ts';
 import { named } from '../../simulation/engine/checks/names.ts';
+import { holdsWork, wayBackOf } from '../../simulation/engine/manage/recovery/way-back.ts';
 import type { FieldPath } from '../../simulation/scenario/problems.ts';
 import { storyPartOf } from './parts.ts';
 import type { WrittenScene } from './schema.ts';
@@ -33,9 +34,13 @@ export type Measured = Omit<StoryFigure, 'label' | 'of'>;
 /** `since`: only outages that lasted beyond this time count. */
 export type Scope = Take & { world: World; of: string | null; vms: Vm[]; services: Service[]; since?: SimMs };
 
-/** Rounds a time as a speaker would: to seconds, from an hour on to minutes, and from a week on to days. */
+/** Rounds a time as a speaker would: to seconds, then to minutes, from three days on to hours, and from a week on to days. */
 export const spokenTime = (amount: SimMs): Measured => {
   if (amount >= 7 * DAY) return { amount, value: `${Math.round(amount / DAY)} days` };
+  if (amount >= 3 * DAY) {
+    const hours = Math.round(amount / HOUR);
+    return { amount, value: `${Math.floor(hours / 24)} days${hours % 24 > 0 ? ` ${hours % 24} h` : ''}` };
+  }
   const step = amount < SECOND ? 100 : amount < HOUR ? SECOND : MINUTE;
   const ms = Math.round(amount / step) * step;
   const parts = {
@@ -179,11 +184,14 @@ const FIGURES: Record<string, ((scope: Scope) => Measured) | null> = {
   pingGaps: (scope) => ({ amount: 0, value: listed(lostPings(scope).slice(-3).map(grouped)) || '0' }),
   votes: ({ world, of }) => count(Number(clusterReadings(world, { cluster: of! }).votes())),
   workLost: ({ world, vms }) => {
-    const ofReplicas = failoversOf(vms);
-    if (ofReplicas.length > 0) return lostWork(joinedLoss(ofReplicas));
+    const restores = vms.flatMap((vm) => (holdsWork(world, vm) && vm.lastRestore) || []);
+    const ofCopies = [...failoversOf(vms), ...restores];
+    if (ofCopies.length > 0) return lostWork(joinedLoss(ofCopies));
     const failovers = Object.values(world.sites).flatMap(({ failover }) => failover ?? []);
     return spokenTime(failovers.toSorted((a, b) => a.startedAt - b.startedAt).at(-1)?.workLostMs ?? 0);
   },
+  withoutCopy: ({ world, vms }) =>
+    count(vms.filter((vm) => vm.loss && wayBackOf(world, vm).way === 'none').length),
   elapsed: ({ world }) => spokenTime(world.now),
   gap: (scope) => spokenTime(gap(scope)),
   employees: ({ world }) => count(enteredIn(world).employees),

@@ -35,7 +35,9 @@ const laneOf = ({ vms, now }: World, side?: StorySide): Lane => {
 
 const labelOf = (action: Scenario['orders'][number]): string | null => {
   if (action.do === 'healFault' || action.do === 'healEverything') return 'Repaired';
-  return action.do === 'injectFault' && action.fault === 'siteLoss' ? 'Site lost' : null;
+  return action.do === 'injectFault' && (action.fault === 'siteLoss' || action.fault === 'siteDestroyed')
+    ? 'Site lost'
+    : null;
 };
 
 /** The first takeover of an array that lost work, or else the failover to a replica that lost the most. It names the missing disks of all. */

@@ -43,7 +43,8 @@ it('the stories that show money are all listed here, and none has figures of its
   expect(having(/(?<!"detail":)["{](cost(?!OfSiteLoss)|verdict)/)).toEqual([
     ...new Set(FAILURES.map(({ id }) => id)),
   ]);
-  expect(having(/"money"/)).toEqual([]);
+  // It plays a sample, whose figures are only its number of people.
+  expect(having(/"money"/)).toEqual(['the-backups-are-gone']);
 });
 
 const EUROS = { currency: '€', exchangeRate: 0.9, employees: 450, perHour: { 'VM-SQL01': 900 } };

@@ -1,6 +1,7 @@
 /** Finds what a story's sentence claims about the picture, and which things it names that no claim covers. */
 import { APP_LABELS } from '../../../console/view-models/picture/tile-appearance.ts';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
+import { BACKUPS } from './phrases/backups.ts';
 import { BOARD } from './phrases/board.ts';
 import { MONEY_AND_TIME, SIDES } from './phrases/comparisons.ts';
 import { EVENTS } from './phrases/events.ts';
@@ -19,6 +20,7 @@ type Claim = { phrase: string; holds: (seen: Seen) => boolean };
 
 /** Phrases are tried in this order, and each match is removed from the sentence. */
 const PHRASES = [
+  BACKUPS,
   BOARD,
   TODAY,
   REPLICAS,
@@ -39,7 +41,7 @@ const NUMBERS = 'one two three four five six seven eight nine ten eleven twelve'
 
 const NOUNS =
   `server host node machine guest service database app application partner pair user cluster disk LUN array
-  storage datastore copy data memory power cable line link switch network heartbeat vote witness room site side left right
+  storage datastore backup copy data memory power cable line link switch network heartbeat vote witness room site side left right
   installation Windows ESX VMware Hyper-V VMotion`.split(/\s+/);
 
 const namesIn = ({ hosts, vms, clusters, arrays, sites = [] }: Scenario): string[] =>

@@ -23,7 +23,11 @@ export const BOARD: Phrases = [
   [/the other server fails before the repair/, (s) => s.hosts('[data-cause=power]').length === 2],
   [
     /a fire destroys both servers/,
-    (s) => s.count('site', 'failed') === 1 && s.hosts('[data-cause=site]').length === 2,
+    (s) => s.count('site', 'failed') === 1 && s.hosts('[data-cause=destroyed]').length === 2,
+  ],
+  [
+    /we need new hardware, and the backup/,
+    (s) => s.says('backups survived') && s.hosts('[data-cause=destroyed]').length === 2,
   ],
   [
     /ransomware encrypts the orders/,
@@ -34,5 +38,8 @@ export const BOARD: Phrases = [
   [/must come from the backup|a backup helps/, (s) => s.goes('backup') && s.says('From the backup')],
   [/each server in turn gets its updates/, (s) => s.goes('live')],
   [/a cluster does not help against (?:ransomware|fire)/, (s) => s.users('waiting')],
-  [/without a second site, the same fire stops everything/, (s) => hasDead(s, 4, 4)],
+  [
+    /without a second site, the same fire stops everything/,
+    (s) => s.hosts('[data-cause=destroyed]').length === 4,
+  ],
 ];

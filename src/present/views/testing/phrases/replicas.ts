@@ -17,8 +17,11 @@ export const REPLICAS: Phrases = [
     /a year, or risk (.*) of downtime/,
     (s, { words }) => s.says('Backup alone') && s.says(`Downtime ${words[0]}`),
   ],
-  [/(?:a server crashes\. seven hours later, )?Site A burns down/, (s) => s.count('host', 'failed') === 2],
-  [/Site A is lost\. The replicas are intact, but stay off/, (s) => s.waiting === 3 && hasReplicas(s)],
+  [
+    /(?:a server crashes\. seven hours later, )?Site A burns down/,
+    (s) => s.hosts('[data-cause=destroyed]').length === 2,
+  ],
+  [/Site A is destroyed\. The replicas are intact, but stay off/, (s) => s.waiting === 3 && hasReplicas(s)],
   [/the machines run again/, (s) => s.panel('replica').working === 3],
   [/a person starts the replicas/, (s) => s.panel('replica').count('vm', 'moving') === 3],
   [

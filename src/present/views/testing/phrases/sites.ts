@@ -19,7 +19,11 @@ export const SITES: Phrases = [
   [/users notice nothing|users work again|users wait up to/, (s) => s.users('working')],
   [/no work is lost|loses no further work/, (s) => s.says('This move loses no work')],
   [
-    /Site A is lost|a fire destroys Site A/,
+    /Site A is destroyed|a fire destroys Site A/,
+    (s) => s.hosts('[data-cause=destroyed]').filter((host) => host.says('HV-A')).length === 2,
+  ],
+  [
+    /Site A (?:loses power|goes dark)/,
     (s) =>
       s
         .all('[data-kind=site][data-state=failed]')
@@ -52,7 +56,7 @@ export const SITES: Phrases = [
     (s) => s.machines('SQL Server', WORKING).length === 1 && s.machines('Web server', WORKING).length === 0,
   ],
   [
-    /Site A is repaired, and gets a full copy from Site B/,
+    /Site A is rebuilt, and gets a full copy from Site B/,
     (s) => s.count('site', 'fine') === 2 && hasCopy(s, 'A', 'moving'),
   ],
   [/the data is in both sites again/, (s) => hasCopy(s, 'A', 'fine') && workIn(s, 'B')],

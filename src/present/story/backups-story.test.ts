@@ -1,0 +1,33 @@
+/** The story about the wholesaler says what Continuity says about that sample. */
+import { expect, it } from 'vitest';
+import { playIn } from '../../plan/continuity/model/cause.ts';
+import { cellsOfPlay } from '../../plan/continuity/model/judge.ts';
+import { downtimeText } from '../../plan/continuity/model/text.ts';
+import { tableOf } from '../../plan/continuity/worker/testing/tables.ts';
+import { productDatacenter } from '../../testing/datacenters/product-datacenters.ts';
+import { once } from '../../testing/once.ts';
+import { played } from './testing/files.ts';
+
+const SAMPLE = productDatacenter('wholesaler');
+const ATTACK = { failure: 'ransomware', subject: null } as const;
+
+const spaced = (text: string): string => text.replaceAll(/\s/g, ' ');
+
+it('given the story about lost backups, then its purchase, price and times are those of Continuity', () => {
+  const table = once('continuity wholesaler.json', () => tableOf(SAMPLE));
+  const [{ setup, perYear, columns }] = table.purchases;
+  const { beats } = played('the-backups-are-gone');
+  const { board, scenario } = beats.at(-1)!;
+  expect(scenario.backupStores).toMatchObject(setup.backupStores!.map(({ name: _, ...store }) => store));
+  expect(board!.sums![0].value).toBe(`$${Math.round(perYear!)} a year`);
+  const [today, bought] = [table, { ...table, columns }].map((it) =>
+    cellsOfPlay(table.services, playIn(it, ATTACK)),
+  );
+  expect(board!.rows.map(({ label, cells }) => [label, ...cells.map(({ value }) => value)])).toEqual(
+    bought.map((cell, i) => [
+      cell.service,
+      today[i].verdict === 'noCopy' && '✗ No copy',
+      `back in ${spaced(downtimeText(cell, ''))}`,
+    ]),
+  );
+}, 120_000);

@@ -52,7 +52,7 @@ test('given a datacenter with work in it, when a story is watched and a lesson i
     const stage = new Stage(page);
     await expect(stage.sentence).toContainText('Three servers run');
     for (let beat = 0; beat < 4; beat += 1) await stage.skip();
-    await learn.getByText('1 of 66 steps').waitFor();
+    await learn.getByText('1 of 69 steps').waitFor();
     await expectLearnFits(page);
     await beginItem(page, 'What a failover costs');
     await panel.getByRole('button', { name: 'About 10 seconds.' }).click();

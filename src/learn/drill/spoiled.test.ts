@@ -98,6 +98,7 @@ const BREACHES: Partial<Record<string, Breach[]>> = {
   'the-other-room-is-silent': [also({ at: 9 * MINUTE, do: 'forceQuorum', host: 'HVNODE04' })],
   'the-replica-is-encrypted': [later(60)],
   'the-wrong-node-first': [also({ at: 90 * MINUTE, do: 'forceQuorum', host: 'HVNODE01' })],
+  'two-backups-are-left': [later(20 * 60)],
   'two-hosts-left': [later(26), interrupts('VM-SQL01', 200)],
   'two-interruptions': [later(14)],
 };

@@ -5,17 +5,17 @@ import { checkClaims, here, stated } from './testing/claims.ts';
 import { fault, LATER } from './testing/moves.ts';
 
 const vm = 'VM-SQL01';
-const FIRE = fault('siteLoss', { site: 'Site A' });
+const POWER_CUT = fault('siteLoss', { site: 'Site A' });
 const UNPLANNED = { do: 'failOverVm', vm, point: 0, start: true } as const;
 const PLANNED = { do: 'plannedFailover', vm, shutDown: true, reverse: true, start: true } as const;
 
 checkClaims('hyper-v-replica', [
-  here('They stay down until someone fails them over. Site A burns down.', (begin) =>
-    begin().act(FIRE).wait(DAY).sees({ all: true, unavailable: 3 }, { host: 'HV-B1', machines: 0 }),
+  here('They stay down until someone fails them over. Site A loses power for days.', (begin) =>
+    begin().act(POWER_CUT).wait(DAY).sees({ all: true, unavailable: 3 }, { host: 'HV-B1', machines: 0 }),
   ),
   stated(
     'reason',
-    'Site B cannot tell a fire from a cut line, so a person has to decide.',
+    'Site B cannot tell a dead site from a cut line, so a person has to decide.',
     'Microsoft documents this for Windows Server 2012 R2, and this lab assumes it for later versions.',
   ),
   stated('advice', 'So monitor the health of every replica.'),
@@ -33,13 +33,13 @@ checkClaims('hyper-v-replica', [
         .act(PLANNED)
         .wait(LATER)
         .sees({ vm, on: 'HV-B1', workLost: '<=0s' });
-      expect(() => begin().act(FIRE).wait(MINUTE).act(PLANNED)).toThrow('refused');
+      expect(() => begin().act(POWER_CUT).wait(MINUTE).act(PLANNED)).toThrow('refused');
     },
   ),
   here('An unplanned failover needs only the replica, and loses all work since the last copy.', (begin) =>
     begin()
       .wait(8 * MINUTE)
-      .act(FIRE)
+      .act(POWER_CUT)
       .wait(MINUTE)
       .act(UNPLANNED)
       .wait(LATER)
@@ -52,7 +52,7 @@ checkClaims('hyper-v-replica', [
     ],
     (begin) =>
       begin()
-        .act(FIRE)
+        .act(POWER_CUT)
         .wait(MINUTE)
         .act(UNPLANNED)
         .wait(LATER)
@@ -84,7 +84,7 @@ checkClaims('hyper-v-replica', [
         .sees({ vm, replication: 'WaitingForStartResynchronize' })
         .wait(2 * MINUTE)
         .sees({ vm, replication: 'Resynchronizing' });
-      atFive().act(FIRE).wait(MINUTE).act(UNPLANNED).sees({ vm, workLost: '7h' });
+      atFive().act(POWER_CUT).wait(MINUTE).act(UNPLANNED).sees({ vm, workLost: '7h' });
     },
   ),
 ]);

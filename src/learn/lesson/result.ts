@@ -1,6 +1,6 @@
 /** Checks whether a step's result is reached, and fills its text with the run's figures. */
 import type { Condition } from '../../simulation/domain/replay/condition.ts';
-import { NEW_CLUSTER, NEW_VM, type StepOutcome, type StepResult } from '../model/lesson.ts';
+import { NEW_CLUSTER, NEW_STORE, NEW_VM, type StepOutcome, type StepResult } from '../model/lesson.ts';
 import { outagePhasesOf, outageStepsOf } from '../../simulation/domain/outages/outage-steps.ts';
 import { vmHost } from '../../simulation/domain/machines/vm-status.ts';
 import type { World } from '../../simulation/engine/kernel/world.ts';
@@ -20,6 +20,7 @@ const newest = (now: Record<string, Named>, before: readonly Named[]): string | 
 const newNames = ({ scenario, engine: { world } }: LessonRun): Record<string, string | undefined> => ({
   [NEW_VM]: newest(world.vms, scenario.vms),
   [NEW_CLUSTER]: newest(world.clusters, scenario.clusters),
+  [NEW_STORE]: newest(world.stores, scenario.backupStores ?? []),
 });
 
 const withNames = (condition: Condition, run: LessonRun): Condition => {
@@ -28,7 +29,10 @@ const withNames = (condition: Condition, run: LessonRun): Condition => {
   return Object.fromEntries(fields) as Condition;
 };
 
-export const isReached = ({ until, events: awaited = [] }: StepOutcome, run: LessonRun): boolean => {
+export const isReached = (
+  { until, events: awaited = [], needsStore }: StepOutcome,
+  run: LessonRun,
+): boolean => {
   const { engine, tally, events } = run;
   const nameOf = nameIn(engine.world);
   const hasOccurred = ([kind, about]: (typeof awaited)[number]) =>
@@ -37,6 +41,7 @@ export const isReached = ({ until, events: awaited = [] }: StepOutcome, run: Les
     );
   return (
     awaited.every(hasOccurred) &&
+    (!needsStore || Object.values(engine.world.stores).some(needsStore)) &&
     until.every((condition) => unmet(engine.world, tally, withNames(condition, run)).length === 0)
   );
 };

@@ -24,6 +24,7 @@ export const COURSE = [
   { id: 'hyper-v-replica', title: 'Test, planned and unplanned failover', minutes: 10 },
   { id: 'from-bare-hosts', title: 'From bare hosts to a cluster', minutes: 15 },
   { id: 'upgrading-a-cluster', title: 'Upgrading a cluster', minutes: 8 },
+  { id: 'backups-that-survive', title: 'Backups that survive ransomware', minutes: 12 },
 ] as const;
 
 export type LessonId = (typeof COURSE)[number]['id'];

@@ -70,4 +70,10 @@ export const DRILLS: readonly (DrillCard & { id: string })[] = [
     level: 2,
     takes: '6 minutes, most of them in fast forward',
   },
+  {
+    id: 'two-backups-are-left',
+    title: 'Two backups are left',
+    level: 2,
+    takes: '10 minutes; the days pass in fast forward',
+  },
 ];

@@ -21,6 +21,7 @@ const FITTING: Record<string, string> = {
   'why-quorum': CLUSTERS,
   'reading-events': CLUSTERS,
   checkpoints: `${CLUSTERS} bare-hosts`,
+  'backups-that-survive': `${CLUSTERS} bare-hosts`,
   'maintenance-and-patching': OF_2008,
   'drain-and-update': SINCE_2016,
   'votes-that-adapt': SINCE_2016,

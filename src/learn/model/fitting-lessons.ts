@@ -37,7 +37,7 @@ const hasMachinesOnPlainLuns: Fits = ({ arrays, clusters, vms }) => {
 
 const isStillToBuild: Fits = ({ hosts }) => hosts.some(({ bare, lacks }) => bare || lacks?.length);
 
-const FITS: Record<LessonId | 'backups-that-survive', Fits> = {
+const FITS: Record<LessonId, Fits> = {
   'what-a-cluster-is': hasCluster,
   'what-a-failover-costs': hasCluster,
   'quick-and-live-migration': hasCluster,

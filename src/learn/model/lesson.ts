@@ -2,6 +2,7 @@
  * A lesson: a question to think about, steps in the console, an explanation and a check. Its datacenter is the file
  * `public/lessons/ID.json`. Texts use the same markup as drills.
  */
+import type { BackupStore } from '../../simulation/domain/backup/stores.ts';
 import type { Condition } from '../../simulation/domain/replay/condition.ts';
 import type { Inquiry } from '../../simulation/domain/exercise/evidence.ts';
 import type { Seat } from '../../simulation/domain/exercise/seat.ts';
@@ -10,9 +11,10 @@ import type { OutagePhase } from '../../simulation/domain/outages/outage-steps.t
 import type { TimedAction } from '../../simulation/domain/scenario.ts';
 import type { SimMs } from '../../simulation/domain/units.ts';
 
-/** In conditions and texts, these stand for the virtual machine and the cluster that the learner created last. */
+/** In conditions and texts, these stand for the virtual machine, cluster and backup store that the learner created last. */
 export const NEW_VM = '<new vm>';
 export const NEW_CLUSTER = '<new cluster>';
+export const NEW_STORE = '<new store>';
 
 /** The position of the right answer in the check of every lesson. */
 export const RIGHT_ANSWER = 0;
@@ -27,6 +29,7 @@ export type ConsoleLocation = {
     | 'hosts'
     | 'virtual-machines'
     | 'storage'
+    | 'backups'
     | 'jobs'
     | 'events'
     | 'outages'
@@ -65,6 +68,8 @@ export type LessonStep = {
   /** The step is done once these conditions hold and the events have occurred. They make `result` true. */
   until: Condition[];
   events?: [kind: SimEventName, about: string][];
+  /** One backup store must also pass this test. */
+  needsStore?: (store: BackupStore) => boolean;
   /** The longest time until the result, if that can exceed the usual 50 minutes. */
   horizonMs?: SimMs;
   seenAt: ConsoleLocation;
@@ -87,7 +92,7 @@ export const usesCommand = (input: string, command: string): boolean =>
   command.split('\n').every((line) => input.toLowerCase().includes(/\w+-\w+|$/.exec(line)![0].toLowerCase()));
 
 /** The part of a step that says what is shown, and when. */
-export type StepOutcome = Pick<LessonStep, 'until' | 'events' | 'result' | 'outages'>;
+export type StepOutcome = Pick<LessonStep, 'until' | 'events' | 'needsStore' | 'result' | 'outages'>;
 
 /** One side of a picture that compares two runs. */
 export type ComparisonHalf = { label: string; orders: TimedAction[] };

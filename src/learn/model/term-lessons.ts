@@ -35,6 +35,7 @@ export const LESSON_TERMS: Record<LessonId, readonly GlossaryTerm[]> = {
   'storage-spaces-direct': [],
   'coming-from-vsphere': [],
   'hyper-v-replica': [],
+  'backups-that-survive': ['backup', 'backupStore', 'immutableBackup'],
 };
 
 const lessonOfTerm = (term: GlossaryTerm) => COURSE.find(({ id }) => LESSON_TERMS[id].includes(term));

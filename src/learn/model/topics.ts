@@ -117,8 +117,16 @@ const GROUPS = {
       title: 'Is Hyper-V Replica enough?',
       story: ['the-last-five-minutes'],
       lesson: ['hyper-v-replica'],
-      sample: ['replica', 'wholesaler'],
+      sample: ['replica'],
       drill: ['fail-over-and-back', 'the-replica-is-encrypted'],
+    },
+    {
+      id: 'backups',
+      title: 'What if the backups are gone too?',
+      story: ['the-backups-are-gone'],
+      lesson: ['backups-that-survive'],
+      sample: ['wholesaler'],
+      drill: ['two-backups-are-left'],
     },
     {
       id: 'vmware',

@@ -108,6 +108,7 @@ const MEASURED: Record<TopicId, () => number[]> = {
     ),
   replica: () =>
     [figuresOf('the-last-five-minutes', 2)[1], whatIfOf('the-last-five-minutes', 0)].map(inSeconds),
+  backups: () => [2, 4].flatMap((beat) => figuresOf('the-backups-are-gone', beat)),
   cost: () => lossesOf('ten-minutes-for-a-board'),
 };
 

@@ -94,9 +94,9 @@ it('given the path, then it begins gently, takes every lesson and drill once, an
   expect(scored.toSorted()).toEqual([...idsIn('lessons'), ...idsIn('drills')].toSorted());
 });
 
-it('given the path, then each of its 66 steps has a length', () => {
-  expect(path.filter(({ minutes = 0 }) => minutes > 0)).toHaveLength(66);
-  expect(path).toHaveLength(66);
+it('given the path, then each of its 69 steps has a length', () => {
+  expect(path.filter(({ minutes = 0 }) => minutes > 0)).toHaveLength(69);
+  expect(path).toHaveLength(69);
 });
 
 const nextIn = (progress: LearnerProgress) => nextOf(learnStepsOf(ITEMS, progress))?.item.id;
@@ -161,4 +161,14 @@ it('given a step of a lesson with a command of Windows, then it says where that 
     .flatMap(({ steps }) => steps)
     .filter(({ command, inManager }) => !inManager && command && !command.includes('-Lab'));
   expect(lacking.map(({ command }) => command)).toEqual([]);
+});
+
+it('given the topic about lost backups, then all its items play the sample Food wholesaler', () => {
+  const machinesOf = (item: LearnItem) => {
+    const { hosts, arrays, clusters, vms, services } = scenarioIn(datacenterOf(item));
+    return { hosts, arrays, clusters, vms, services };
+  };
+  const items = ITEMS.filter(({ topic }) => topic === 'backups');
+  const sample = machinesOf(itemNamed(ITEMS, 'sample-wholesaler')!);
+  expect(items.map(machinesOf)).toEqual(items.map(() => sample));
 });

@@ -33,6 +33,7 @@ const VERSIONS: Partial<Record<string, ClusterOs[]>> = {
   'story-ten-minutes-for-a-board': ['2025'],
   'story-one-outage-read-from-its-events': ['2025'],
   'story-one-restart-too-early': ['2022'],
+  'story-the-backups-are-gone': ['2022'],
   'question-four-minutes': ['2022'],
   'question-storage-timeout': ['2022'],
   'question-straight-to-2025': ['2016'],
@@ -47,6 +48,7 @@ const VERSIONS: Partial<Record<string, ClusterOs[]>> = {
   'sample-wholesaler': ['2022'],
   'sample-windows-server-2016': ['2016'],
   'votes-that-adapt': ['2022'],
+  'backups-that-survive': ['2022'],
   'upgrading-a-cluster': ['2016'],
   'halfway-through-the-upgrade': ['2016'],
   'after-the-blackout': ['2008'],
@@ -56,6 +58,7 @@ const VERSIONS: Partial<Record<string, ClusterOs[]>> = {
   'sql-is-unreachable': ['2022'],
   'the-other-room-is-silent': ['2022'],
   'the-wrong-node-first': ['2022'],
+  'two-backups-are-left': ['2022'],
 };
 
 type Card = Pick<LearnItem, 'id' | 'title' | 'level' | 'minutes'> & { length: string };

@@ -3,7 +3,8 @@ import { newKey } from '../../console/api-hooks/commands.ts';
 import type { LessonId } from '../model/course.ts';
 import { LESSONS } from '../model/lessons/all.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
-import { MINUTE } from '../../simulation/domain/units.ts';
+import { sceneSpeed } from '../../simulation/domain/film/pace.ts';
+import { MINUTE, SECOND } from '../../simulation/domain/units.ts';
 import type { LessonGuide } from '../views/lesson/guide.ts';
 import { keyInGesture } from '../../simulation/protocol/gesture.ts';
 import {
@@ -24,6 +25,8 @@ import { lessonDatacenter } from './items.ts';
 
 /** A longer wait is played at 100×, so that none takes more than half a minute. */
 const LONG_WAIT_MS = 8 * MINUTE;
+/** Even 100× is too slow for a wait of hours or days, so that is fitted into a fixed real time. */
+const HOURS = { fromMs: 50 * MINUTE, realMs: 12 * SECOND };
 
 const outline = ({ startsAt, hosts, vms }: Scenario) =>
   [startsAt, ...[...hosts, ...vms].map(({ name }) => name)].join();
@@ -72,6 +75,11 @@ export const createGuide = (
     },
     playTo: async (to) => {
       const { at: from, datacenter } = store.getState();
+      if (to - from > HOURS.fromMs) {
+        await play();
+        await link.transport({ kind: 'pace', legs: [{ to, speed: sceneSpeed(to - from, HOURS.realMs) }] });
+        return;
+      }
       const period = { run: datacenter!.run, from, to, fast: to - from > LONG_WAIT_MS ? 100 : 20 } as const;
       fastForward(store, period, (speed) => void link.transport({ kind: 'speed', speed }));
       await play();

@@ -75,7 +75,7 @@ it('given a browser that stores nothing, then Learn says so, and progress lasts 
   recordLesson('what-a-failover-costs');
   show();
   expect((await screen.findByRole('alert')).textContent).toContain('your progress is lost when you close it');
-  screen.getByText('2 of 66 steps');
+  screen.getByText('2 of 69 steps');
 });
 
 it('given damaged progress, then Learn says so instead of failing', async () => {
@@ -116,7 +116,7 @@ it('given a lesson that was only watched, then Learn says so, and does not count
   show();
   const lesson = await screen.findByRole('listitem', { name: 'What a cluster is' });
   expect(lesson.textContent).toContain('only watched');
-  screen.getByText('0 of 66 steps');
+  screen.getByText('0 of 69 steps');
 });
 
 it('given a later topic, then its first open step has a button, and its other items are folded', async () => {

@@ -1,5 +1,6 @@
 import type { LessonId } from '../course.ts';
 import type { Lesson } from '../lesson.ts';
+import { backupsThatSurvive } from './backups.ts';
 import { checkpoints } from './checkpoints.ts';
 import { aNewVirtualMachine, buildingACluster, maintenanceAndPatching } from './daily-work.ts';
 import { votesThatAdapt } from './dynamic-quorum.ts';
@@ -40,4 +41,5 @@ export const LESSONS: Record<LessonId, Lesson> = {
   'hyper-v-replica': hyperVReplica,
   'from-bare-hosts': fromBareHosts,
   'upgrading-a-cluster': upgradingACluster,
+  'backups-that-survive': backupsThatSurvive,
 };

@@ -8,7 +8,7 @@ const tabOf = (vm: string): ConsoleLocation => ({ view: 'virtual-machines', obje
 export const hyperVReplica: Lesson = {
   think: {
     question:
-      'HVCLUSTER01 in Site A has Windows Server 2025. Every five minutes, Hyper-V Replica sends the changes of its virtual machines to HV-B1 in Site B. Site A burns down. What happens to the machines?',
+      'HVCLUSTER01 in Site A has Windows Server 2025. Every five minutes, Hyper-V Replica sends the changes of its virtual machines to HV-B1 in Site B. Site A loses power for days. What happens to the machines?',
     answers: [
       'They start in Site B within five minutes.',
       'They stay down until someone fails them over.',
@@ -73,7 +73,7 @@ Start-VM VM-WEB01 ${AT_REPLICA}`,
         'VM-WEB01 runs on HV-B1 after {outage of VM-WEB01} of downtime, and has lost no work. Replication was *reversed*, so HVCLUSTER01 now has the replica.',
     },
     {
-      task: `Now the fire.
+      task: `Now the power cut.
 
 - Choose *Search*, type *lose site*, and press Enter.
 - Choose *Site A*, and confirm.`,
@@ -110,7 +110,7 @@ Start-VM VM-SQL01 ${AT_REPLICA}`,
   ],
   why: `A *test failover* disturbs nobody, so try one regularly. A *planned failover* needs both sites, and sends the last changes first. An *unplanned failover* needs only the replica, and loses all work since the last copy.
 
-Site B cannot tell a fire from a cut line, so a person has to decide. The primary is not told of an unplanned failover, and starts again when its site returns. Turn it off, mark it as the replica, and reverse replication. A planned failover then takes the machine home.
+Site B cannot tell a dead site from a cut line, so a person has to decide. The primary is not told of an unplanned failover, and starts again when its site returns. Turn it off, mark it as the replica, and reverse replication. A planned failover then takes the machine home.
 
 One interval is the most that you lose only while replication is healthy. After a host crashes under a machine, nothing is sent until a *resynchronization*, which by default waits until 18:30. Microsoft documents this for Windows Server 2012 R2, and this lab assumes it for later versions. So monitor the health of every replica.`,
   check: {

@@ -176,6 +176,15 @@ export const ANSWERS: Record<TopicId, { text: string; picture: TopicPicture; on2
       bars: { 'Healthy replica': 290, '7 h after a host crash': 25_200 },
     },
   },
+  backups: {
+    text: 'Then the data is gone. Ransomware deletes every copy that an administrator could delete, and a fire takes every copy in its room. Keep one backup elsewhere that is immutable or offline. Even with it, the way back takes days.',
+    picture: {
+      caption: 'Machines of which no copy is left after ransomware, on Server 2022',
+      tone: 'error',
+      format: (count) => `${count} of 14`,
+      bars: { 'NAS and replicas': 9, 'With an immutable backup': 0 },
+    },
+  },
   vmware: {
     text: 'Most things have a counterpart: vMotion is live migration, and HA is failover. But a Hyper-V cluster needs a majority of votes, waits four minutes before it restarts machines, and does not overcommit memory.',
     picture: {

@@ -24,12 +24,10 @@ export const connectInRun = async (lab: Lab): Promise<void> => {
 };
 
 /** Saves one line, and leaves the second one unsaved. */
-export const typeOrders = async ({ page }: Lab, afterEach = async () => {}): Promise<void> => {
+export const typeOrders = async ({ page }: Lab): Promise<void> => {
   await noteOf(page).fill(SAVED);
   await noteOf(page).press('Control+s');
   await paneOf(page).getByText('The note is on disk.').waitFor();
-  await afterEach();
   await noteOf(page).fill(`${SAVED}\n${UNSAVED}`);
   await paneOf(page).getByText('Unsaved text is in the guest’s memory.').waitFor();
-  await afterEach();
 };

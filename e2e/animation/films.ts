@@ -1,4 +1,4 @@
-/** Writes the animations of the README. In `docs/failover.gif`, a node of the reference datacenter loses power, its virtual machines fail over, and their users work again. A quick migration follows. */
+/** Writes `docs/failover.gif`, the animation of the README. A node of the reference datacenter loses power, its virtual machines fail over, and their users work again. A quick migration follows. */
 import { writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import type { SimEventName } from '../../src/simulation/domain/events.ts';
@@ -6,7 +6,6 @@ import type { Film } from '../../src/simulation/domain/film/film.ts';
 import { legAt, paceOf, type PaceLeg } from '../../src/simulation/domain/film/pace.ts';
 import { createSeekableRun } from '../../src/present/story/seekable-run.ts';
 import { scenarioIn } from '../../src/testing/random-runs/case-file.ts';
-import { connectInRun, typeOrders } from '../connect.ts';
 import { Lab } from '../console.ts';
 import { powerLoss, sample, withOrders } from '../datacenters.ts';
 import { settled } from '../layout.ts';
@@ -94,31 +93,4 @@ test('failover.gif', async ({ page }) => {
   expect(gif.length).toBeLessThan(MOST_BYTES);
   writeFileSync(new URL('../../docs/failover.gif', import.meta.url), gif);
   console.log(`docs/failover.gif: ${stills.length} frames, ${gif.length} bytes`);
-});
-
-test('connect.gif', async ({ page }) => {
-  const lab = await Lab.visit(page);
-  await page.evaluate(() =>
-    document.styleSheets[0].insertRule('.app-pace, [data-start-clock] { visibility: hidden }'),
-  );
-  const stills: Still[] = [];
-  const shoot = async (shownMs: number) =>
-    void stills.push({ png: await page.screenshot({ animations: 'disabled' }), shownMs });
-  await connectInRun(lab);
-  await shoot(1_000);
-  await typeOrders(lab, () => shoot(1_500));
-  for (const [frames, stepMs, shownMs] of [
-    [13, 4_000, 300],
-    [1, 8_000, 3_000],
-    [1, 62_000, 1_000],
-    [18, 5_000, 300],
-    [1, 20_000, 5_000],
-  ])
-    for (let i = 0; i < frames; i += 1) {
-      await lab.advance(stepMs);
-      await shoot(shownMs);
-    }
-  const gif = gifOf(stills);
-  expect(gif.length).toBeLessThan(MOST_BYTES);
-  writeFileSync(new URL('../../docs/connect.gif', import.meta.url), gif);
 });

@@ -213,9 +213,24 @@ describe('addresses', () => {
     return dialog.asked === undefined ? { kind: 'Learn', title: 'Learn' } : itemNamed(ITEMS, dialog.asked);
   };
 
-  it.each(shown(/\[([^\]]+)\]\(http:\/\/localhost:4173\/(#question=[^)]+)\)/g))(
-    'given the link "%s", then it opens that question',
-    (title, hash) => expect(opened(hash)).toMatchObject({ kind: 'question', title }),
+  // `questions.html` publishes these.
+  it.each([
+    'no-witness',
+    'switch-failed',
+    'how-many-hosts',
+    'failover-time',
+    'quick-migration',
+    'not-enough-memory',
+    'not-highly-available',
+    'guest-hangs',
+    'shared-lun',
+    'power-is-back',
+    'two-at-once',
+    'four-minutes',
+    'storage-timeout',
+    'straight-to-2025',
+  ])('given #question=%s, then it opens a question', (id) =>
+    expect(opened(`#question=${id}`)).toMatchObject({ kind: 'question' }),
   );
 
   it.each(shown(/^\| (`#.*`) \| (.*) \|$/gm))('given %s, then each opens %s', (addresses, what) => {

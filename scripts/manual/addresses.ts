@@ -4,9 +4,6 @@ import { posix } from 'node:path';
 export const INDEX = 'docs/README.md';
 export const FOLDER = 'manual/';
 
-/** The README's links to the app name the address that `npm start` prints. */
-const LOCAL_CONSOLE = 'http://localhost:4173/';
-
 export const isPage = (source: string): boolean => source.endsWith('.md');
 const isPicture = (source: string): boolean => /\.(png|gif|svg)$/.test(source);
 /** The build has these files already, beside the console. */
@@ -32,7 +29,6 @@ export const targetOf = (source: string, link: string): string | null =>
 
 /** A link of the Markdown as the built page has it. */
 export const builtLink = (source: string, link: string): string => {
-  if (link.startsWith(LOCAL_CONSOLE)) return consoleFrom(source) + link.slice(LOCAL_CONSOLE.length);
   const target = targetOf(source, link);
   return target === null ? link : pathFrom(source, addressOf(target)) + link.replace(/^[^#]*/, '');
 };

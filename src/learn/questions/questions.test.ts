@@ -1,9 +1,7 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { SimEventName } from '../../simulation/domain/events.ts';
 import { SECOND } from '../../simulation/domain/units.ts';
 import { allEvents } from '../../simulation/engine/kernel/history.ts';
-import { QUESTION_START } from '../../simulation/replay/files/link-start.ts';
 import { scenarioIn } from '../../testing/random-runs/case-file.ts';
 import { replayPlansOf } from '../../simulation/what-if/history.ts';
 import { Replay, type ReplayPlan } from '../../simulation/what-if/replay.ts';
@@ -125,12 +123,4 @@ it('given the question about an upgrade, then its round ends on 2019 without a r
   );
   expect([events('clusterUpgraded')[0].data!.os, restarted, down]).toEqual(['Windows Server 2019', '', '']);
   expect(laterVersions('2016')).toEqual(['2019', '2022', '2025']);
-});
-
-describe.each(QUESTIONS)('$title', (question) => {
-  it('given the README, then it has the link', () => {
-    expect(readFileSync(new URL('../../../README.md', import.meta.url), 'utf8')).toContain(
-      `[${question.title}](http://localhost:4173/${QUESTION_START}${question.id})`,
-    );
-  });
 });

@@ -16,6 +16,8 @@ const NAMES = [
   'Gita Rao',
   'Hugo Silva',
 ];
+/** The places of those who pass every drill. */
+const READY = [0, 2, 5];
 const DRILLS = ['bring-a-host-back', 'sql-is-unreachable', 'the-file-server-froze', 'two-interruptions'];
 
 /** Each learner acts a millisecond later than the one before, or the check would find them the same. */
@@ -40,7 +42,11 @@ export const classFiles = (): Record<string, string> => {
     const done = place === 3 ? 'watched' : 'completed';
     const worked = drills.map((drill, column) => {
       const { identity, title } = drill;
-      const attempt = attemptOf(drill, place, (place + 3 * column + 4) % 7);
+      const attempt = attemptOf(
+        drill,
+        place,
+        READY.includes(place) ? 3 + ((place + column) % 3) : (place + 3 * column + 4) % 7,
+      );
       const result = {
         item: identity,
         drill: { identity, title },

@@ -125,7 +125,7 @@ test('given an agenda that a trainer sends as a link, when three learners hand i
   });
 
   await test.step('the keys lead to a cell, which opens the replay', async () => {
-    await dialog.getByRole('button', { name: MARKUP }).focus();
+    await dialog.getByRole('button', { name: MARKUP, exact: true }).focus();
     for (const key of ['ArrowDown', 'ArrowDown', 'ArrowRight', 'ArrowRight', 'Enter'])
       await page.keyboard.press(key);
     await expect(debriefOf(page)).toContainText('Result of Bob');

@@ -51,13 +51,15 @@ it('given a passed restore from the backups, when its record is printed and its 
     name: 'changeBackupStore',
     args: { store: 'store:1', lastTested: '2026-03-02' },
   };
-  const dropped = [file, handIn('Ada'), handIn('Ben', tested)].map(
+  const dropped = [file, handIn('Ada'), handIn('Ben', tested), handIn('Dan')].map(
     (one) => new File([JSON.stringify(one)], 'file'),
   );
   await act(async () => void lab.show(<Results files={lab.later} dropped={dropped} onClose={() => {}} />));
 
   await screen.findByRole('button', { name: 'Ben: Not ready: 1 missing' });
-  await screen.findByText(/^Added 2 files/);
+  await screen.findByText(/^Added 3 files/);
+  // Two learners who follow the runbook have the same steps, without having copied them.
+  screen.getByRole('button', { name: 'Dan: Ready' });
   await press('Ada: Ready');
   await press('Record to sign…');
   const services = await screen.findByRole('table', { name: title });

@@ -116,7 +116,9 @@ it.each(DRILL_CELLS)(
         const expected = [...(isEnough(rule) ? [] : [FIRE]), ...(isLessonEnough(rule) ? [] : [LESSON])]
           .filter((item) => !rule.leftOut.includes(ruleKeyOf(item)))
           .map(({ title }) => title);
-        expect([verdict, missing.map((text) => text.split(':')[0])], JSON.stringify([rule, done])).toEqual([
+        expect([rule, done, verdict, missing.map((text) => text.split(':')[0])]).toEqual([
+          rule,
+          done,
           expected.length > 0 ? 'notReady' : 'ready',
           expected,
         ]);

@@ -28,9 +28,11 @@ export const READINESS_LABELS = { ready: 'Ready', notReady: 'Not ready', unjudge
  * may have changed. Different agendas all count.
  */
 const agendasOf = ({ handIns }: Learner): SavedHandIn[] => {
-  const timeOf = ({ savedAt }: SavedHandIn) => Date.parse(savedAt ?? '');
+  // The app writes times in UTC, so they sort as texts.
+  const isBefore = ({ savedAt }: SavedHandIn, other: SavedHandIn) =>
+    savedAt !== undefined && savedAt < (other.savedAt ?? '');
   return handIns
-    .filter((one) => !handIns.some((other) => other.agenda === one.agenda && timeOf(other) > timeOf(one)))
+    .filter((one) => !handIns.some((other) => other.agenda === one.agenda && isBefore(one, other)))
     .toSorted((a, b) => a.id - b.id);
 };
 
@@ -86,8 +88,9 @@ const lessonShortfall = ({ done }: HandedItem, rule: ReadyRule): string | null =
   return done === 'watched' && rule.lessons === 'completed' ? 'Watched, not done by hand' : null;
 };
 
-const judgedItem = (learner: Learner, { done: _, ...item }: HandedItem, rule: ReadyRule): JudgedItem => {
-  const counted = { ...item, isCounted: isCounted(rule, item) };
+const judgedItem = (learner: Learner, item: HandedItem, rule: ReadyRule): JudgedItem => {
+  const { done: _, ...fields } = item;
+  const counted = { ...fields, isCounted: isCounted(rule, item) };
   if (item.kind === 'drill') return { ...counted, ...judgedDrill(learner, item, rule) };
   const done = lessonStateOf(learner, item.title);
   const lesson = { ...counted, ...(done && { done }) };

@@ -27,7 +27,7 @@ function Verdicts({ learners }: { learners: JudgedLearner[] }) {
               <Icon name={learner.verdict === 'ready' ? 'check' : 'warning'} />
               {verdictText(learner)}. {remarkOn(learner)}
             </td>
-            <td />
+            <td aria-label="Line to sign" />
           </tr>
         ))}
       </Table>

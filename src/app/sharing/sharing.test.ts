@@ -137,6 +137,13 @@ it('given an agenda of all lessons and drills, then all of them arrive', async (
   expect(course).toEqual({ title: 'An afternoon', items, isSingleDrill: false });
 });
 
+it('given an agenda with a setup, then it opens on that datacenter, and its drills are kept', async () => {
+  const file = new Blob([sampleText('agenda-2/agenda.json.gz')]);
+  const tab = await arrive(await writeShared({ kind: 'agenda', title: '', file }));
+  expect((await tab.saved()).scenario.name).toBe('Food wholesaler');
+  expect(await savedDrills.list()).toHaveLength(6);
+});
+
 it('given what an earlier version shared, then each kind opens', async () => {
   const kinds = ['datacenter', 'story', 'drill', 'agenda'];
   const [datacenter, story, drill, agenda] = kinds.map((kind) => sampleText(`shared-1/${kind}.txt.gz`));

@@ -16,12 +16,13 @@ const keepDrills = async (file: AgendaFile): Promise<boolean> => {
   if (!read.ok) return false;
   const stored: boolean[] = [];
   for (const drill of read.drills) stored.push(await saveDrill(drill));
-  return stored.every(Boolean);
+  // A local file keeps real names only in memory, until its user agrees.
+  return stored.every((isStored) => isStored && !globalThis.heldWrites?.mustHold());
 };
 
 const NOT_KEPT = {
   kind: 'error',
-  title: 'This browser could not store the drills of the agenda',
+  title: 'This browser has not stored the drills of the agenda',
   text: 'Results needs them to check what your learners hand in.',
   next: 'Keep the file of the agenda, and add it to Results.',
 } as const;

@@ -1,5 +1,6 @@
 import { KIND_NAMES, type LearnItem } from '../../model/item.ts';
 import type { HandedItem } from '../../model/result.ts';
+import { roleOf } from '../../model/drill-role.ts';
 import { TOPICS } from '../../model/topics.ts';
 import type { AgendaOffer } from '../../views/agenda/agenda-items.tsx';
 import { localTime } from '../../views/trainer/local-time.ts';
@@ -11,12 +12,13 @@ type OwnDrill = SavedDrill & FileEntry;
 
 /** Returns the user's own drills, followed by the items that ship with the app. */
 export const itemsWith = (own: readonly OwnDrill[] = []): LearnItem[] => [
-  // The time distinguishes the edits of a drill, which are all stored, usually under the same title.
+  // The time distinguishes the edits of a drill, which are all stored, usually under the same title. A generated
+  // drill has the same title on every datacenter.
   ...own.map(({ identity, name, keptAt, file }) => ({
     kind: 'drill' as const,
     id: identity,
     title: name,
-    facts: localTime(keptAt),
+    facts: roleOf(file) ? (file as { datacenter: { name: string } }).datacenter.name : localTime(keptAt),
     file,
   })),
   ...ITEMS,

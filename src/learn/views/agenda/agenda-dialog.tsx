@@ -1,6 +1,16 @@
 /** Lets a trainer make an agenda for the open datacenter or put one together, change it, and send it. */
 import type { ReactNode } from 'react';
-import { isTooLarge, LONGEST_TITLE, type AgendaDraft, type AgendaFile } from '../../model/agenda-file.ts';
+import {
+  isTooLarge,
+  LONGEST_TITLE,
+  type AgendaDraft,
+  type AgendaFile,
+  type AgendaItem,
+} from '../../model/agenda-file.ts';
+import { formatQuantity } from '../../../lib/format/format.ts';
+import { listed } from '../../../simulation/domain/text/listed.ts';
+import { COURSE } from '../../model/course.ts';
+import { roleOf } from '../../model/drill-role.ts';
 import { MAX_ITEMS } from '../../model/result.ts';
 import { Button } from '../../../console/ui/controls/button.tsx';
 import { FormProblem } from '../../../console/ui/controls/form-row.tsx';
@@ -27,6 +37,17 @@ export type AgendaEditing = {
 };
 
 type Props = AgendaEditing & { offers: readonly AgendaOffer[]; send: ReactNode; onClose: () => void };
+
+const kindOf = (item: AgendaItem): string => {
+  if (typeof item === 'string') return COURSE.some(({ id }) => id === item) ? 'lesson' : 'drill';
+  const role = roleOf(item);
+  return role && role !== 'night' ? 'disaster' : (role ?? 'drill');
+};
+
+const summaryOf = (items: readonly AgendaItem[]): string => {
+  const counts = Array.from(Map.groupBy(items, kindOf), ([kind, { length }]) => formatQuantity(length, kind));
+  return counts.length > 0 ? `It has ${listed(counts)}.` : '';
+};
 
 function Sending({ work, draft: { file }, send }: Props) {
   if (work)
@@ -57,7 +78,7 @@ export function AgendaDialog(props: Props) {
       onClose={onClose}
       description={
         datacenter
-          ? `The agenda opens on “${Reflect.get(datacenter, 'name')}”, and contains its setup.`
+          ? `The agenda contains the setup of “${Reflect.get(datacenter, 'name')}”, and opens on it. ${summaryOf(items)}`
           : 'Make an agenda for the open datacenter, or tick lessons and drills. Then send one file or link.'
       }
       buttons={

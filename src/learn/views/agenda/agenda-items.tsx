@@ -1,4 +1,5 @@
 /** The items of a trainer's agenda in their order, beside all that can be added. */
+import { useEffect, useRef } from 'react';
 import { same } from '../../../lib/same.ts';
 import { ToolButton } from '../../../console/ui/controls/tool-button.tsx';
 import { packedItem, unpackedItems, type AgendaFile, type AgendaItem } from '../../model/agenda-file.ts';
@@ -32,6 +33,13 @@ const withKeys = (rows: Omit<Row, 'key'>[]): Row[] =>
   }));
 
 function Chosen({ rows, items, onChange }: Pick<Props, 'items' | 'onChange'> & { rows: Row[] }) {
+  const list = useRef<HTMLOListElement>(null);
+  const shownCount = useRef(0);
+  // Items are added at the end, which may be out of sight.
+  useEffect(() => {
+    if (rows.length > shownCount.current) list.current!.scrollTop = list.current!.scrollHeight;
+    shownCount.current = rows.length;
+  }, [rows.length]);
   const move = (from: number, way: 'up' | 'down') => {
     const to = way === 'up' ? from - 1 : from + 1;
     return {
@@ -56,7 +64,7 @@ function Chosen({ rows, items, onChange }: Pick<Props, 'items' | 'onChange'> & {
     },
   });
   return (
-    <ol className="agenda-items" aria-label="Agenda">
+    <ol ref={list} className="agenda-items" aria-label="Agenda">
       {rows.map(({ key, title, facts }, index) => (
         <li key={key}>
           <span>

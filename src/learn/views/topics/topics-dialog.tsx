@@ -168,7 +168,10 @@ export function TopicsDialog(props: TopicsDialogProps) {
           )}
         </Messages>
         {page}
-        <IncomingCall onTake={() => onBegin(NEXT_NIGHT)} onChange={onCall} />
+        {/* An agenda for a datacenter has its own nights, and only those count. */}
+        {(!agenda?.datacenter || wantsTopics) && (
+          <IncomingCall onTake={() => onBegin(NEXT_NIGHT)} onChange={onCall} />
+        )}
       </div>
     </>
   );

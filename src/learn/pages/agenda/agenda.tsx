@@ -1,5 +1,6 @@
 /** Connects the learner's agenda page to the code that hands in the results. */
 import { attemptsAt, lessonStateIn, type Agenda } from '../../model/agenda.ts';
+import type { HandIn } from '../../model/result.ts';
 import { isPrivateDrill } from '../../../simulation/domain/import/real-names.ts';
 import { AgendaPage } from '../../views/agenda/agenda-page.tsx';
 import { askTrainer } from '../../trainer/client.ts';
@@ -14,6 +15,8 @@ import { StorageProblem } from './result-note.tsx';
 
 type LearnerAgendaProps = { agenda: Agenda; own: Parameters<typeof offersWith>[0] };
 
+const asFile = (file: HandIn) => resultExportContent(file, file.agenda ?? 'Agenda');
+
 export function LearnerAgenda({ agenda, own }: LearnerAgendaProps) {
   const isReported = useIsReported();
   const offers = offersWith(own);
@@ -27,14 +30,13 @@ export function LearnerAgenda({ agenda, own }: LearnerAgendaProps) {
     const { learnerId, title, datacenter } = agenda;
     const savedAt = new Date().toISOString();
     const work = { learner, learnerId, savedAt, agenda: title, datacenter: datacenter?.name, items };
-    const write = async (isNeutral: boolean) => {
-      const { file, names } = await askTrainer('writeHandIn', [work, isNeutral]);
-      return { ...resultExportContent(file, file.agenda ?? 'Agenda'), names };
-    };
     const exportRequest = {
       isReal: datacenter?.isPrivate === true || rows.some(({ file }) => isPrivateDrill(file)),
-      real: () => write(false),
-      neutral: () => write(true),
+      real: async () => asFile((await askTrainer('writeHandIn', [work])).file),
+      neutral: async () => {
+        const { file, names } = await askTrainer('writeHandIn', [work, true]);
+        return { ...asFile(file), names };
+      },
     };
     return (await exportData({ kind: 'result', ...exportRequest })) === 'sent';
   };

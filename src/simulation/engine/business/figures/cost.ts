@@ -128,15 +128,13 @@ export const incidentCost = (
   incident: FoundIncident,
 ): Sliced<PeriodCost> => {
   const { from, to, hindrances } = incident;
-  const isDown = hindrances.some(
-    ({ to: end, interval }) => end > to && !interval?.recovering && interval?.cause.kind !== 'slow',
+  const downs = hindrances.filter(({ interval }) => !interval?.recovering && interval?.cause.kind !== 'slow');
+  const isDown = downs.some((it) => it.to > to);
+  // A wait can end without a return: a physical server has no outage record, and a failed machine can be turned off.
+  const backAt = [...machineOutages(world), ...applicationOutages(world), ...downs].reduce(
+    (last, it) => (it.to !== null && it.to <= to ? Math.max(last, it.to) : last),
+    0,
   );
-  const backAt = [
-    ...machineOutages(world),
-    ...applicationOutages(world),
-    // A physical server has no outage record, so only its services show when it began to respond.
-    ...hindrances.filter(({ interval }) => interval?.cause.kind === 'down' && !interval.recovering),
-  ].reduce((last, it) => (it.to !== null && it.to <= to ? Math.max(last, it.to) : last), 0);
   return priced(world, services, {
     from,
     to,

@@ -7,6 +7,7 @@ import {
 } from '../../simulation/domain/exercise/attempt.ts';
 import { ESSENTIALS, type Drill } from '../../simulation/domain/exercise/drill.ts';
 import type { LearnerActivity } from '../model/result.ts';
+import { DAY } from '../../simulation/domain/units.ts';
 import { timeText } from '../../simulation/domain/text/clock-text.ts';
 
 type Answered = { how: 'Right' | 'Wrong' | 'Dangerous' | 'No'; text: string };
@@ -29,14 +30,19 @@ export const mistakesIn = (drill: Drill, attempt: Attempt, verdict: DrillVerdict
   const answered = (wanted: Answered['how']) =>
     answersOf(drill, attempt).flatMap(({ how, text }) => (how === wanted ? text : []));
   const aboutAnswers = ESSENTIALS.answers(drill.questions.length);
-  return [
+  const named = [
     ...mistakes.map(({ title, dangerous }) => (dangerous ? `Dangerous: ${title}` : title)),
     ...repairs.filter(({ outcome }) => outcome === 'useless').map(({ text }) => `Not needed: ${text}`),
     ...answered('Wrong'),
     ...missed.filter(({ text }) => text !== aboutAnswers).map(({ text }) => `Missed: ${text}`),
     ...answered('No'),
     ...rows.filter(({ kind }) => kind === 'repairs').map(({ text }) => text),
-  ].map((text) => text.replaceAll('*', '').replace(/\.$/, ''));
+  ];
+  // An attempt that was only slow has no other trace of what cost its points.
+  const reduced = rows.flatMap(({ kind, points, of, text }) =>
+    (kind === 'goal' || kind === 'limit') && points < of ? `Lost points: ${text}` : [],
+  );
+  return (named.length > 0 ? named : reduced).map((text) => text.replaceAll('*', '').replace(/\.$/, ''));
 };
 
 export const doneIn = (
@@ -44,7 +50,12 @@ export const doneIn = (
   attempt: Attempt,
   { steps, remaining = [] }: DrillVerdict,
 ): LearnerActivity => {
-  const clock = (at: number) => timeText(drill.scenario.startsAt, at);
+  const clock = (at: number) => {
+    const { startsAt } = drill.scenario;
+    const dayOf = (ms: number) => Math.floor((Date.parse(`${startsAt.slice(0, 19)}Z`) + ms) / DAY);
+    const later = dayOf(at) - dayOf(drill.takeoverMs);
+    return `${later > 0 ? `Day ${later + 1}, ` : ''}${timeText(startsAt, at)}`;
+  };
   const hints = drill.hints.slice(0, attempt.hints).map((hint, index) => `Took hint ${index + 1}: ${hint}`);
   const lines = [
     ...steps.map((step) => ({

@@ -194,8 +194,8 @@ export const arrayBoxesOf = (panel: PlacedPanel): ArrayBox[] => {
   });
 };
 
-/** The distance between two paths, and that which they keep from a label or a cable. */
-const PATH_GAP = 1.6;
+/** The distance between two paths, and from a label: as usual, and where room is short. */
+const PATH_GAPS = [1.6, 0.8];
 
 /**
  * Paths leave a host near its left edge, so that its middle is free for its cable and for arrows. They step aside for a
@@ -205,15 +205,20 @@ const pathWires = (paths: PathsPart, panel: PlacedPanel, chips: readonly Box[]):
   const cell = cellOf(panel, paths.host)!;
   const { box } = cell;
   const [count, lane] = [Math.min(MAX_PATHS, paths.of), hostLaneOf(panel, paths.host)];
-  const routesAt = (x: number, y = bottomOf(lane)) =>
-    Array.from({ length: count }, (_, i) => wayDown(cell, y, x + PATH_GAP * i));
-  const usual = box.x + Math.min(5, box.w / 6);
-  const coverOf = (x: number) => chips.find((chip) => routesAt(x).some((route) => passes(route, chip, 0.6)));
-  const free = [usual, ...chips.flatMap((chip) => [chip.x - PATH_GAP * count, rightOf(chip) + PATH_GAP])]
-    .filter((x) => x >= box.x + 1 && x + PATH_GAP * count <= rightOf(box) + 0.6)
-    .toSorted((a, b) => Math.abs(a - usual) - Math.abs(b - usual))
-    .find((x) => !coverOf(x));
-  const cover = free === undefined ? coverOf(usual) : undefined;
+  const routesAt = ({ x, gap }: { x: number; gap: number }, y = bottomOf(lane)) =>
+    Array.from({ length: count }, (_, i) => wayDown(cell, y, x + gap * i));
+  const usual = { x: box.x + Math.min(5, box.w / 6), gap: PATH_GAPS[0] };
+  const coverOf = (place: typeof usual) =>
+    chips.find((chip) => routesAt(place).some((route) => passes(route, chip, 0.6)));
+  const aside = PATH_GAPS.flatMap((gap) =>
+    chips
+      .flatMap((chip) => [chip.x - gap * count, rightOf(chip) + gap])
+      .filter((x) => x >= box.x + 0.6 && x + gap * (count - 1) <= rightOf(box) - 0.6)
+      .toSorted((a, b) => Math.abs(a - usual.x) - Math.abs(b - usual.x))
+      .map((x) => ({ x, gap })),
+  );
+  const free = [usual, ...aside].find((place) => !coverOf(place));
+  const cover = free ? undefined : coverOf(usual);
   return routesAt(free ?? usual, cover?.y).flatMap((points, i): Wire[] => {
     const isLost = paths.up === 0 || (paths.up < paths.of && i === count - 1);
     if (isLost) return [{ ...wireOf(points, paths), tone: 'error', form: 'broken' }];

@@ -56,9 +56,10 @@ const crosses = ({ points, disk }: Pick<Wire, 'points' | 'disk'>, { box, isOnLin
     return !isOnLine || (ends[0].y !== to.y && !ends.some((end) => contains(box, end)));
   });
 
-export const crossingsIn = ({ panels, marks, rows }: Drawing): string[] => {
+export const crossingsIn = ({ panels, marks, rows, stores }: Drawing): string[] => {
   const labels = [
     ...panels.flatMap(labelsIn),
+    ...stores.map(({ name, rect }) => ({ name, box: rect })),
     ...rows.flatMap(({ layout, tiles }) =>
       tiles.map(({ title }, i) => ({ name: title, box: fromPixels(layout.tiles[i]) })),
     ),

@@ -108,7 +108,7 @@ const LESSON_CELLS: [LessonState | undefined, (rule: ReadyRule) => boolean][] = 
 
 it.each(DRILL_CELLS)(
   'given %s, then every rule and state of a lesson gives the verdict and names what is missing',
-  (_, attempts, isEnough) => {
+  (cell, attempts, isEnough) => {
     for (const rule of RULES)
       for (const [done, isLessonEnough] of LESSON_CELLS) {
         const items = [FIRE, { ...LESSON, ...(done && { done }) }, HOST];
@@ -116,10 +116,11 @@ it.each(DRILL_CELLS)(
         const expected = [...(isEnough(rule) ? [] : [FIRE]), ...(isLessonEnough(rule) ? [] : [LESSON])]
           .filter((item) => !rule.leftOut.includes(ruleKeyOf(item)))
           .map(({ title }) => title);
+        const isUnknown = cell === 'a missing drill' && String(expected) === FIRE.title;
         expect([rule, done, verdict, missing.map((text) => text.split(':')[0])]).toEqual([
           rule,
           done,
-          expected.length > 0 ? 'notReady' : 'ready',
+          isUnknown ? 'unjudged' : expected.length > 0 ? 'notReady' : 'ready',
           expected,
         ]);
       }
@@ -130,7 +131,7 @@ it.each<[Given, Partial<ReadyRule>, string]>([
   [{ score: 60 }, {}, 'Not passed'],
   [{ score: 84 }, { minScore: 90, attempt: 'first' }, '84 of 90 required points in the first attempt'],
   [{ attempts: 3 }, { attempt: 'first' }, 'The first attempt was not finished, or not handed in'],
-  [{ outcome: 'waiting' }, {}, 'Not verified, because the drill is missing'],
+  [{ outcome: 'waiting' }, {}, 'Not verified. Add the file of the agenda or the drill'],
   [{ sameAs: ['Bob'] }, {}, 'The same steps as Bob'],
   [{ drill: { identity: 'x' } }, {}, 'Taken only for another agenda or datacenter'],
 ])('given an attempt with %j and the rule %j, then the reason is "%s"', (given, rule, reason) => {

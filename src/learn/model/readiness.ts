@@ -51,7 +51,7 @@ const isAttemptAt = (item: HandedItem, { handIns }: Learner, { result: { drill }
 
 const UNVERIFIED = {
   failed: 'The check failed',
-  waiting: 'Not verified, because the drill is missing',
+  waiting: 'Not verified. Add the file of the agenda or the drill',
   recorded: 'An old score, not checked again',
 };
 
@@ -66,6 +66,9 @@ const attemptShortfall = ({ check, sameAs }: ResultRow, rule: ReadyRule): string
 
 type Finding = Pick<JudgedItem, 'shortfall' | 'attempt'>;
 
+/** The attempt may meet the rule, but this browser lacks its drill. */
+const isUnknown = ({ attempt }: Finding): boolean => attempt?.check.outcome === 'waiting';
+
 const judgedDrill = (learner: Learner, item: HandedItem, rule: ReadyRule): Finding => {
   const titled = resultsAt(learner, item.title);
   const attempts = titled.filter((row) => isAttemptAt(item, learner, row));
@@ -74,7 +77,8 @@ const judgedDrill = (learner: Learner, item: HandedItem, rule: ReadyRule): Findi
       shortfall: titled.length > 0 ? 'Taken only for another agenda or datacenter' : 'Not attempted',
     };
   const found = attempts.map((attempt) => ({ attempt, shortfall: attemptShortfall(attempt, rule) }));
-  if (rule.attempt === 'best') return found.find(({ shortfall }) => shortfall === null) ?? found[0];
+  if (rule.attempt === 'best')
+    return found.find(({ shortfall }) => shortfall === null) ?? found.find(isUnknown) ?? found[0];
   // An attempt that was abandoned is not handed in, but is counted. Each browser has a first attempt, and all must pass.
   const first = found.filter(({ attempt }) => attempt.result.attempts === 1);
   return (
@@ -115,7 +119,8 @@ export const readinessOf = (learner: Learner, rule: ReadyRule): Readiness => {
   if (agendas.length === 0) return judged('unjudged', 'No agenda was handed in, only single results');
   const counted = items.filter((item) => item.isCounted);
   const missing = counted.flatMap(({ title, shortfall }) => (shortfall ? `${title}: ${shortfall}` : []));
-  if (missing.length > 0) return judged('notReady', ...missing);
+  if (counted.some((item) => item.shortfall && !isUnknown(item))) return judged('notReady', ...missing);
+  if (missing.length > 0) return judged('unjudged', ...missing);
   return counted.some(({ attempt }) => attempt && verifiedScore(attempt) !== undefined)
     ? judged('ready')
     : judged('unjudged', 'No drill counts, and lessons cannot be verified');

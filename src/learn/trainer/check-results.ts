@@ -31,7 +31,10 @@ const notPlayed = (outcome: ResultCheck['outcome'], reason: string): ResultCheck
   scoring: SCORING,
 });
 
-const UNKNOWN = notPlayed('waiting', 'This browser does not have the drill. Add the file of the drill.');
+const UNKNOWN = notPlayed(
+  'waiting',
+  'This browser does not have the drill. Add the file of the agenda or the drill.',
+);
 const OTHER_VERSION = notPlayed(
   'failed',
   'The learner had another version of the drill than this browser. If you sent that version, add its file.',

@@ -203,6 +203,9 @@ export const openResult = async (
     };
   const drill = await askTrainer('drillOfResult', [result, files]);
   if (drill === null)
-    return { ok: false, message: 'This browser no longer has the drill. Add the file of the drill.' };
+    return {
+      ok: false,
+      message: 'This browser no longer has the drill. Add the file of the agenda or the drill.',
+    };
   return exercises.begin(drillSessionOfResult(drill, result), keep);
 };

@@ -42,7 +42,7 @@ test('given the wholesaler, when its storage is recovered in a worse order, then
     await expect(panel).toContainText('Picking within 4 h');
     await takeTicket(panel);
     await panel.getByRole('button', { name: 'Runbook' }).click();
-    await expect(page.getByRole('dialog', { name: 'Runbook' })).toContainText('in this order, RDS1, FILE');
+    await expect(page.getByRole('dialog', { name: 'Runbook' })).toContainText('Restore RDS1, then FILE');
     await page.keyboard.press('Escape');
     await expect(page.getByRole('button', { name: 'Start the recovery' })).toBeHidden();
   });

@@ -33,7 +33,10 @@ const SAMPLES = readdirSync(new URL('../../../public/datacenters/', import.meta.
       vms.length > 0 && (IS_THOROUGH || ['wholesaler.json', 'vmware-beside-hyper-v.json'].includes(file)),
   );
 
-const COMPANIES = Array.from({ length: sampleSize(3, 40) }, (_, i) => {
+/** In company 25, the volumes of a replaced pool stay offline until someone brings them online. */
+const SEEDS = new Set([...Array.from({ length: sampleSize(2, 40) }).keys(), 25]);
+
+const COMPANIES = Array.from(SEEDS, (i) => {
   const design = NEW_DESIGNS[i % NEW_DESIGNS.length];
   return [`the company of seed ${i} (${design})`, randomCompany(String(i), design)] as const;
 });
@@ -69,8 +72,9 @@ describe.each<readonly [string, Scenario]>([...SAMPLES, ...COMPANIES])('given %s
   it('then a failure has no drill only if a service has no way back, and the reason names it', () => {
     for (const { play, made } of drawn()) {
       const lost = table().services.filter((_, i) => play.services[i].downtimeMs === null);
-      if (lost.length === play.services.length) expect(made.ok).toBe(false);
-      if (!made.ok) expect(made.reason).toContain(`no way back for ${lost[0].name}`);
+      expect(made.ok && lost.length === play.services.length).toBe(false);
+      expect(made.ok || made.reason.includes(`no way back for ${lost[0].name}`)).toBe(true);
+      expect(made.ok).toBe(!play.isHopeless);
     }
   });
 
@@ -120,7 +124,7 @@ describe.each<readonly [string, Scenario]>([...SAMPLES, ...COMPANIES])('given %s
         ({ downtimeMs, runbook }) => (downtimeMs ?? Infinity) > (runbook.downtimeMs ?? Infinity) + GRACE_MS,
       );
       expect([drill.title, verdict.score < 100]).toEqual([drill.title, isLate]);
-      if (isLate) expect(review.lead.text).toMatch(/^You restored \S+ before \S+\.$/);
+      expect(review.lead.text).toMatch(isLate ? /^You restored \S+ before \S+\.$/ : /^You completed/);
     }
   });
 

@@ -22,6 +22,9 @@ export const followRunbook = (drill: Drill, thinksMs: SimMs): DrillMove[] => {
       at,
     );
   const isAccepted = (step: DrillMove) => {
+    // Only a failover is worth trying before its time.
+    if (step.at > run.world.now && !('do' in step && ['failOverVm', 'failOverSite'].includes(step.do)))
+      return false;
     moves.push({ ...step, at: run.world.now });
     runUntil(run.world.now);
     return [...run.tally.orders.values()].at(-1)!.refused === null;

@@ -21,7 +21,7 @@ const NAMES_IN_STEP = 6;
 
 const VERBS: Partial<Record<string, string>> = {
   failOverVm: 'Fail over',
-  restoreMachines: 'Restore, in this order,',
+  restoreMachines: 'Restore',
   installAnew: 'Reinstall',
 };
 
@@ -39,7 +39,8 @@ const wordsOf = (
     const point = 'point' in args && args.point > 0 ? ' to the last recovery point before the attack' : '';
     return Array.from({ length: Math.ceil(vms.length / NAMES_IN_STEP) }, (_, i) => {
       const names = vms.slice(i * NAMES_IN_STEP, (i + 1) * NAMES_IN_STEP).map((vm) => world.vms[vm].name);
-      return `${i > 0 ? 'Then' : when}: ${VERBS[name]} ${listed(names, NAMES_IN_STEP)}${point}.`;
+      const list = name === 'restoreMachines' ? names.join(', then ') : listed(names, NAMES_IN_STEP);
+      return `${i > 0 ? 'Then' : when}: ${VERBS[name]} ${list}${point}.`;
     });
   });
 

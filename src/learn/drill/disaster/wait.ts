@@ -10,6 +10,8 @@ import { recoveryEndsAt } from '../../../simulation/engine/manage/recovery/queue
 import { serviceOutagesIn } from '../../../simulation/replay/conditions/service-readings.ts';
 import type { DrillRun } from '../run.ts';
 import type { Drill } from '../../../simulation/domain/exercise/drill.ts';
+import { blockerOf } from '../../../simulation/engine/answers/diagnosis/machines.ts';
+import { actionFor } from '../../../simulation/engine/answers/recovery/moves.ts';
 
 /** The learner waits for the answer after each step, so a long queue of restores takes several clicks. */
 const MAX_WORK = 5_000;
@@ -65,10 +67,16 @@ const nextWait = (drill: Drill, { world, tally }: DrillRun): Wait | undefined =>
         ) ?? soon,
       awaited: short,
     };
+  // A machine can get its files back and still not start, as on a volume that has stayed offline.
+  const needsHelp = () =>
+    [...play.downWithFiles].some((id) => {
+      const vm = play.world.vms[id];
+      return !down.includes(id) && actionFor(play.world, vm, blockerOf(play.world, vm)) !== null;
+    });
   const hasJobEnded = () => !long.isSubsetOf(longWorkIn(play.world));
   const workEnd = endOf(
     play,
-    () => hasJobEnded() || down.some((vm) => !play.down.has(vm)),
+    () => hasJobEnded() || needsHelp() || down.some((vm) => !play.down.has(vm)),
     () => Math.max(world.now, recoveryEndsAt(play.world)) + TIMEOUT_MS,
   );
   // Users reconnect a while after the last machine of their service is back.

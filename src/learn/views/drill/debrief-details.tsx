@@ -63,7 +63,7 @@ export function Services({
       <table className="debrief-services">
         <thead>
           <tr>
-            <td />
+            <th>Service</th>
             <th>{name}</th>
             <th>Runbook</th>
           </tr>

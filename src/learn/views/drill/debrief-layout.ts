@@ -3,6 +3,7 @@ import type { Lane, LaneStep, Review } from '../../../simulation/domain/exercise
 import { HOUR, MINUTE, SECOND, type SimMs } from '../../../simulation/domain/units.ts';
 import { sum } from '../../../lib/format/numbers.ts';
 import { wordsIn } from './debrief-notes.ts';
+import { listed } from '../../../simulation/domain/text/listed.ts';
 
 /** The place of the last change. The rest of the axis shows how the lanes end. */
 const LAST = 0.88;
@@ -101,7 +102,10 @@ const pinsOf = (steps: readonly LaneStep[], { placeOf, width }: Room, noun = 'st
     place: placeOf(group[0].at),
     row: 0,
     text: group.map(({ text }) => text).join('\n'),
-    label: group.length > 1 ? `${group.length} ${noun}` : group[0].text,
+    label:
+      group.length > (noun === 'steps' ? 1 : 2)
+        ? `${group.length} ${noun}`
+        : listed(group.map(({ text }) => text)),
   }));
 };
 

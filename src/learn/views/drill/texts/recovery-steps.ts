@@ -6,7 +6,6 @@ import { isServing, isStarting } from '../../../../simulation/domain/machines/vm
 import type { Vm } from '../../../../simulation/domain/records/virtual-machines.ts';
 import type { RunAction } from '../../../../console/api-hooks/run-action.tsx';
 import type { ExtraGroup } from '../../../../console/components/picture/object-extras.tsx';
-import type { ConsoleDialog } from '../../../../console/routing/console-dialog.ts';
 import type { DatacenterState } from '../../../../console/store/datacenter-store.ts';
 import { stableValue } from '../../../../console/store/memo/stable-rows.ts';
 import { useDerived } from '../../../../console/store/selectors/rows.ts';
@@ -23,8 +22,8 @@ import {
 import { inRanges } from './request-actions.ts';
 import { runningDrillIn } from './requests.ts';
 
-/** From so many machines on, those of a service can be chosen together. */
-const MANY = 13;
+/** From so many machines on, the list is divided, and those of a service can be chosen together. */
+const MANY = 17;
 
 type Named = { id: VmId; name: string };
 
@@ -44,13 +43,23 @@ const stepsIn = (state: DatacenterState) => {
   const lacksFiles = (vm: Vm) => (vm.loss ? !vm.loss.rebuild : isEncrypted(vm));
   const lost = lostMachinesIn(state);
   const withoutCopy = new Set(machinesWhere(lost, ({ way }) => way === 'none' || way === 'install'));
+  const withoutReplica = new Set(machinesWhere(lost, ({ way }) => way !== 'failover'));
   const jobs = nextRecoveryEntries(tables);
+  // While their storage is destroyed, volumes fail whatever is done.
+  const volumes = [...tables.groups.values()]
+    .filter(
+      ({ kind, resources }) =>
+        kind !== 'vm' && resources.some((id) => tables.resources.get(id)?.state === 'Failed'),
+    )
+    .filter(() => activeDisastersIn(state).length === 0)
+    .map(({ id, name }) => ({ id, name }));
   return {
     jobs,
+    volumes,
     sites: [...tables.arrays.values()].flatMap(({ damage, replication, site }) =>
       damage && site && replication && !replication.takenOver ? site : [],
     ),
-    failOver: where(({ replica, loss }) => replica && !replica.lastFailover && !loss?.rebuild?.work),
+    failOver: where(({ id, replica }) => replica && !replica.lastFailover && !withoutReplica.has(id)),
     restoreMachines: where((vm) => lacksFiles(vm) && !withoutCopy.has(vm.id)),
     installAnew: where((vm) => lacksFiles(vm) && !appHoldsWork(vm.app)),
     services: disaster.services.toSorted(byName),
@@ -62,7 +71,10 @@ const stepsIn = (state: DatacenterState) => {
 };
 
 export type RecoverySteps = NonNullable<ReturnType<typeof stepsIn>>;
-export type RecoveryTools = { run: RunAction; onOpen: (dialog: ConsoleDialog) => void };
+type FailoverDialog =
+  | { kind: 'replicas'; replica: 'unplanned'; vms: VmId[] }
+  | { kind: 'orders'; on: SiteId; command: 'failOverSite' };
+export type RecoveryTools = { run: RunAction; onOpen: (dialog: FailoverDialog) => void };
 
 const stableSteps = stableValue(stepsIn);
 /** Returns null unless the drill of a disaster is running. */
@@ -99,12 +111,13 @@ export const recoveryMenuOf = (steps: RecoverySteps, tools: RecoveryTools): Acti
       run: () => void take(ids),
     });
     const all = vms.map(({ id }) => id);
+    const singly = vms.map(({ id, name }) => entry(name, [id]));
     const ofServices = steps.services.flatMap(({ name, vms: own }) => {
       const ids = all.filter((id) => own.includes(id));
       return vms.length >= MANY && ids.length > 0 ? entry(name, ids) : [];
     });
     const items = [
-      ...inRanges(vms.map(({ id, name }) => entry(name, [id]))),
+      ...(vms.length >= MANY ? inRanges(singly) : singly),
       ...(ofServices.length > 0
         ? [
             {
@@ -135,6 +148,11 @@ export const recoveryMenuOf = (steps: RecoverySteps, tools: RecoveryTools): Acti
       run: () => void tools.run(name, {}),
     })),
     ...[...new Set(steps.sites)].map(site),
+    ...steps.volumes.map(({ id, name }): Action => ({
+      id,
+      label: `Bring ${name} online`,
+      run: () => void tools.run('onlineGroup', { group: id }),
+    })),
     ...submenu('Fail over', steps.failOver, (vms) => failOver(steps, tools, vms)),
     ...queue('restoreMachines'),
     ...queue('installAnew'),

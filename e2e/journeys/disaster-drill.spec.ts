@@ -58,6 +58,7 @@ test('given the wholesaler, when its storage is recovered in a worse order, then
       await panel.getByRole('button', { name: /^Skip/ }).click({ timeout: 1_000 });
       expect((await lab.read<{ at: number }>('/time')).at).toBeGreaterThan(48 * 3_600_000);
     }).toPass();
+    await expect(page.getByText(/^Day 3 of/)).toBeVisible();
     await finishDrill(panel);
   });
 

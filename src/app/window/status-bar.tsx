@@ -17,6 +17,7 @@ import { ClockBar } from './clock-bar.tsx';
 import { clusterNotes } from './cluster-notes.ts';
 import type { OpenedDialog } from '../parts.tsx';
 import { useHistoryActions } from './use-history-actions.ts';
+import { hidesFaults } from '../../console/store/selectors/hides-faults.ts';
 import '../../console/ui/text/explained.css';
 import './status-bar.css';
 
@@ -143,10 +144,7 @@ function LastButtons({ onLearn }: { onLearn: () => void }) {
 
 function Summary({ onFaults }: { onFaults: () => void }) {
   const faults = useAll('faults').length;
-  // A drill about a disaster shows its fault.
-  const isRedacted = useDatacenter(
-    ({ isRedacted: hides, exercise }) => hides && !(exercise?.kind === 'drill' && exercise.disaster),
-  );
+  const isRedacted = useDatacenter(hidesFaults);
   const clusters = useClusterHealth();
   return (
     <div className="app-summary">

@@ -12,6 +12,7 @@ import { ToolButton } from '../../ui/controls/tool-button.tsx';
 import { laneResultText } from './lanes.ts';
 import { Slider, ZOOM_STEP } from './slider.tsx';
 import { useStrip, type Strip } from './use-strip.ts';
+import { dayOf } from '../../../simulation/domain/text/clock-text.ts';
 import './time-strip.css';
 
 type TimeStripProps = {
@@ -77,8 +78,14 @@ function Parts({ isOpen, undo, onContinue, onBranches, onCompare }: TimeStripPro
   const endMs = useDatacenter(({ exercise }) =>
     exercise?.kind === 'drill' && !exercise.debrief ? exercise.endMs : null,
   );
+  // The clock shows no date, and a recovery takes days.
+  const days = useDatacenter(({ exercise, datacenter, at }) =>
+    exercise?.kind === 'drill' && exercise.disaster && datacenter
+      ? `Day ${dayOf(datacenter.startsAt, at) + 1} of at most ${dayOf(datacenter.startsAt, exercise.endMs) + 1}`
+      : null,
+  );
   const end = endMs !== null && (
-    <p className="time-history time-end">Drill ends at {clockText(endMs).replace(/:00$/, '')}</p>
+    <p className="time-history time-end">{days ?? `Drill ends at ${clockText(endMs).replace(/:00$/, '')}`}</p>
   );
   if (!hasHistory(strip)) return end;
   const actions = strip.marks.filter(({ kind }) => kind !== 'event').length;

@@ -21,6 +21,8 @@ import { disasterLossOf } from './lost-work.ts';
 import { storeCaptionsOf } from './store-text.ts';
 import { copyRowsOf } from './survivors.ts';
 import { returnRowsOf } from './returns.ts';
+import { headlineOf } from '../headline/headline.ts';
+import type { ShownDrill } from '../../../simulation/domain/exercise/exercise.ts';
 
 const ATTACK: Fault = { kind: 'ransomwareAttack' };
 const FIRE: Fault = { kind: 'siteDestroyed', site: 'site:1' };
@@ -106,6 +108,28 @@ describe('an attack on the wholesaler', () => {
     // The domain controller went back six days, which is nobody's work.
     expect(opened.overviewHeadline(film).detail).toContain('up to 10 h 30 min of saved work was lost');
     expect(newsOf(opened).loss).toEqual({ all: [], maxMs: 10.5 * HOUR + 10 * SECOND });
+  });
+
+  it('given a drill, when the last machine is back from backup, then the headline does not deny the lost work', () => {
+    const opened = struck('wholesaler', ATTACK, [CLOUD]);
+    const { film, reach } = recovering(opened);
+    reach(film.to);
+    const state = opened.state();
+    const at = Math.max(...[...state.tables.vms.values()].map(({ pastOutages }) => pastOutages[0].to!));
+    const textIn = (drill: object) => {
+      const exercise = { kind: 'drill', seat: null, ...drill } as ShownDrill;
+      const { sentence, detail } = headlineOf(
+        { ...state, at, isRedacted: true, exercise },
+        null,
+        [],
+        [],
+        null,
+        null,
+      );
+      return `${sentence} ${detail}`;
+    };
+    expect(textIn({ disaster: {} })).toContain('10 h 30 min of saved work');
+    expect(textIn({})).toContain('hides any lost work');
   });
 
   it('given a recovery by hand, when the directory is back, then the headline says that the others have a backup', () => {

@@ -34,6 +34,7 @@ import type { Account, Headline, HeadlineContext, HeadlineRule } from './situati
 import { timeOf } from './time.ts';
 import { movingHeadline, updating } from './work-rows.ts';
 import { inDisaster } from './disaster-rows.ts';
+import { hidesFaults } from '../../store/selectors/hides-faults.ts';
 
 export type { Headline } from './situation.ts';
 
@@ -90,7 +91,7 @@ const fromSeat = (account: Account, { exercise }: DatacenterState): Account => {
 /** Lost saved work takes the place of the current step. */
 const withLoss = (account: Account, situation: HeadlineContext): Account | null => {
   const { state } = situation;
-  const loss = !state.isRedacted && lostWorkOf(state, sinceOf(situation));
+  const loss = !hidesFaults(state) && lostWorkOf(state, sinceOf(situation));
   if (!loss) return null;
   const why = loss.clause.flatMap((clause) => joinedForms(account.step ?? account.state, [clause]));
   return {

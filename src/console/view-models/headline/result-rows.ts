@@ -17,6 +17,7 @@ import { lastFailoverIn, takenOverForms } from './site-rows.ts';
 import type { Account, HeadlineRule, HeadlineContext } from './situation.ts';
 import { causesAt } from './trigger.ts';
 import { destinationText } from './work-rows.ts';
+import { hidesFaults } from '../../store/selectors/hides-faults.ts';
 
 /** `cause` is what remains of the result while the services are still reconnecting. */
 type Result = Account & { cause?: Forms };
@@ -31,6 +32,10 @@ const result = (state: Forms, rest: string, tone: Account['tone'] = 'good'): Res
 
 /** The headline replaces this clause if saved work was lost. */
 const NOTHING_SAVED_LOST = 'no saved work was lost';
+
+/** A drill that hides the loss of a recovery must not deny it. */
+const afterRecovery = (state: HeadlineContext['state']): string =>
+  hidesFaults(state) ? 'the drill hides any lost work' : NOTHING_SAVED_LOST;
 
 const ranAsTwo: ResultRule = ({ state: { events, tables } }, since) => {
   const met = events.findLast(({ kind, at }) => kind === 'yieldsToForced' || at < since);
@@ -53,7 +58,7 @@ const siteTookOver: ResultRule = ({ state }, since) => {
       'warning',
     );
   const forms = takenOverForms(state, 'took over');
-  return forms.length > 0 ? result(forms, NOTHING_SAVED_LOST) : null;
+  return forms.length > 0 ? result(forms, afterRecovery(state)) : null;
 };
 
 const failoversOf = (vm: VmId, { events }: HeadlineContext['state'], since: SimMs): number =>
@@ -71,7 +76,7 @@ const restored: ResultRule = ({ state }, since) => {
     const what = `${formatQuantity(replicas.length, 'replica')} took over${isBack ? ' and failed back' : ''}`;
     return result(
       [...(site && others.length === 0 ? [`${what} ${isBack ? 'to' : 'in'} ${site.name}`] : []), what],
-      NOTHING_SAVED_LOST,
+      afterRecovery(state),
     );
   }
   const fromBackup = idsOf(restoredVms(state).filter(({ lastRestore }) => (lastRestore?.at ?? -1) >= since));
@@ -80,7 +85,7 @@ const restored: ResultRule = ({ state }, since) => {
   return vms.length > 0
     ? result(
         about(vms, state, ({ who }) => `${who} ${what}`),
-        NOTHING_SAVED_LOST,
+        afterRecovery(state),
       )
     : null;
 };

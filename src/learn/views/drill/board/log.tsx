@@ -9,6 +9,7 @@ import { logOf, untimedNotesOf, type LogEntry } from '../texts/log.ts';
 import { remainingTimeText } from '../texts/tags.ts';
 import { Prose } from '../../prose.tsx';
 import { useLeftUntil } from '../time-left.ts';
+import { dayOf } from '../../../../simulation/domain/text/clock-text.ts';
 
 export const useLog = (drill: ShownDrill): LogEntry[] => {
   const [noted, setNoted] = useState<{ text: string; seenAt: SimMs }[]>([]);
@@ -35,6 +36,12 @@ const UNTIMED = { hint: 'Hint', pending: 'Running', answer: 'News', step: '' };
 
 export function Log({ entries, endMs }: { entries: readonly LogEntry[]; endMs: SimMs }) {
   const timeText = useTimeText();
+  const startsAt = useDatacenter(({ datacenter, exercise }) =>
+    exercise?.kind === 'drill' && exercise.disaster ? datacenter?.startsAt : undefined,
+  );
+  // A recovery takes days.
+  const whenText = (at: SimMs) =>
+    startsAt ? `Day ${dayOf(startsAt, at) + 1}, ${timeText(at).slice(0, 'hh:mm'.length)}` : timeText(at);
   return (
     <ol className="desk-log-list">
       {entries.map(({ key, at, from, kind, text }) => (
@@ -43,7 +50,7 @@ export function Log({ entries, endMs }: { entries: readonly LogEntry[]; endMs: S
             <Awaited {...{ from, text, endMs }} to={at} />
           ) : (
             <>
-              <span className="desk-when">{at === null ? UNTIMED[kind] : timeText(at)}</span>
+              <span className="desk-when">{at === null ? UNTIMED[kind] : whenText(at)}</span>
               <Prose text={text} />
             </>
           )}

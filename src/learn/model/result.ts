@@ -25,6 +25,8 @@ export type DrillResult = {
   savedAt: string;
   /** A night on call includes its datacenter file, from which the same night is generated again. */
   drill: { identity: string; title: string; datacenter?: object };
+  /** Only in the grid, which shows the real drill: the neutral copy on which the attempt was made. */
+  playedOn?: DrillResult['drill'];
   score: number;
   /** `SCORING` of the app that gave the score, which may be older than the one that wrote the file. */
   scoring?: number;

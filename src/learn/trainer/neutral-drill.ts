@@ -186,6 +186,8 @@ export const neutralDrill = (original: unknown): { file: object; names: Replacem
   return { file, names: design.table().names };
 };
 
+export const neutralIdentity = (original: unknown): string => renamedDrill(original).after.identity;
+
 const generatedOf = (drill: DrillResult['drill']): object | null => {
   const read = parseScenario(drill.datacenter);
   return (read.ok && generatedIn(read.scenario, drill)) || null;

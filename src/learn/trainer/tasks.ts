@@ -7,7 +7,7 @@ import { checkResults, drillOfResult } from './check-results.ts';
 import { writeHandIn } from './hand-in.ts';
 import { agendaFor, furtherNight } from './make-agenda.ts';
 import { nameTableOf } from './name-table.ts';
-import { neutralDrill, neutralResult } from './neutral-drill.ts';
+import { neutralDrill, neutralIdentity, neutralResult } from './neutral-drill.ts';
 import { proposeChecks, proposeSigns } from './propose.ts';
 import { drillIn, readHandIn } from './received.ts';
 import { recordDraft } from './record.ts';
@@ -39,6 +39,7 @@ export const trainerTasks = {
   disasterFile,
   nameTableOf,
   neutralDrill,
+  neutralIdentity,
   neutralAgenda,
   neutralResult,
 };

@@ -84,7 +84,9 @@ export function ExportDialog({
   onCopied,
   onClose,
 }: ExportDialogProps) {
-  const [isNeutral, setNeutral] = useState(request.isReal && request.neutral !== undefined);
+  const [isNeutral, setNeutral] = useState(
+    request.isReal && !request.isReply && request.neutral !== undefined,
+  );
   const packed = usePacked(request, isNeutral ? 'neutral' : 'real');
   const { content, failed } = packed;
   const { title, contains } = EXPORTS[request.kind];

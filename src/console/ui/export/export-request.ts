@@ -23,6 +23,8 @@ export type ExportRequest = {
   kind: ExportKind;
   /** Whether the export is made from data with real names or entered money. */
   isReal: boolean;
+  /** The export goes back to whoever sent these names, so neutral names are offered, but not selected. */
+  isReply?: boolean;
   /** Describes any content beyond what its `kind` normally contains. */
   also?: string | undefined;
   real: () => ExportContent | Promise<ExportContent>;

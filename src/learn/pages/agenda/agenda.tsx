@@ -32,6 +32,7 @@ export function LearnerAgenda({ agenda, own }: LearnerAgendaProps) {
     const work = { learner, learnerId, savedAt, agenda: title, datacenter: datacenter?.name, items };
     const exportRequest = {
       isReal: datacenter?.isPrivate === true || rows.some(({ file }) => isPrivateDrill(file)),
+      isReply: datacenter !== undefined,
       real: async () => asFile((await askTrainer('writeHandIn', [work])).file),
       neutral: async () => {
         const { file, names } = await askTrainer('writeHandIn', [work, true]);

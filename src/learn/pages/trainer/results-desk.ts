@@ -21,6 +21,7 @@ import { askTrainer } from '../../trainer/client.ts';
 import type { FileEntry } from '../../../simulation/replay/files/file-store.ts';
 import { compareTexts } from '../../../console/ui/text/natural-order.ts';
 import type { StartResult, Exercises } from '../../../console/datacenters/exercises.ts';
+import { asHandedIn, withRealTitles } from './real-titles.ts';
 import { recordSourceOf } from './record-source.ts';
 import { saveDrill, savedDrills } from './saved-drills.ts';
 import { createStoredList, isUnstored } from './stored-list.ts';
@@ -169,7 +170,7 @@ const enqueue = <T>(act: () => Promise<T>): Promise<T> => {
 export const resultsDesk: ResultsService = {
   add: (files, onProgress = () => {}) => enqueue(() => takeIn(files, onProgress)),
   list: async () => {
-    const [all, handed] = await Promise.all([shownResults(), handIns.list()]);
+    const [all, handed] = await withRealTitles(await shownResults(), await handIns.list());
     const rows = resultRowsOf(all, handed);
     const grid = gridOf(rows, handed.toReversed());
     grid.learners.sort((a, b) => compareTexts(a.name, b.name));
@@ -192,9 +193,10 @@ export const resultsDesk: ResultsService = {
 /** Opens the attempt of a result in the console, like `Exercises.begin`. */
 export const openResult = async (
   exercises: Pick<Exercises, 'begin'>,
-  result: DrillResult,
+  shown: DrillResult,
   keep: boolean,
 ): Promise<StartResult> => {
+  const result = asHandedIn(shown);
   const files = await drillFilesFor([{ result }]).catch(() => null);
   if (files === null)
     return {

@@ -15,9 +15,9 @@ type Conditions = DrillFile['checks'][number]['conditions'];
 
 const upTo = (ms: SimMs): string => `<=${formatFileDuration(ms)}`;
 
-/** Earns nothing from a quarter more on, or from an hour more after a short outage. */
+/** Earns nothing from a quarter more on, which is at least an hour. A long delivery excuses no more than half a day. */
 const sliding = (ms: SimMs): string =>
-  `${formatFileDuration(ms)}..${formatFileDuration(ms + Math.max(HOUR, Math.ceil(ms / 4)))}`;
+  `${formatFileDuration(ms)}..${formatFileDuration(ms + Math.min(12 * HOUR, Math.max(HOUR, Math.ceil(ms / 4))))}`;
 
 /** Returns the limit for a target that the runbook meets. It never takes the time to act away. */
 const targetOf = (reachedMs: SimMs, allowedMs: SimMs | null): string | undefined =>

@@ -8,6 +8,7 @@ import {
   shortfallOf,
   type ComparedService,
   type ServiceFigures,
+  excess,
 } from '../../../simulation/domain/exercise/attempt.ts';
 import type { SimMs } from '../../../simulation/domain/units.ts';
 import { useClockText } from '../../../console/store/clock.ts';
@@ -38,6 +39,12 @@ const figuresText = ({ downtimeMs, lostWorkMs }: ServiceFigures): string => {
   if (lostWorkMs === null) return 'No copy';
   const time = downtimeMs === null ? 'Still down' : downtimeMs === 0 ? 'No downtime' : spanText(downtimeMs);
   return lostWorkMs > 0 ? `${time}, loses ${spanText(lostWorkMs)}` : time;
+};
+
+/** Beside days, the rounded times would hide a delay of minutes. */
+const lateText = ({ downtimeMs, runbook }: ComparedService): string => {
+  const ms = excess(downtimeMs, runbook.downtimeMs);
+  return ms > GRACE_MS && ms < Infinity ? ` (${spanText(ms)} later)` : '';
 };
 
 /** Compares the services with the runbook. With `max`, only those that differ most are listed. */
@@ -79,12 +86,18 @@ export function Services({
                     <StatusShape status="error" title="Worse than the runbook" />
                   )}{' '}
                   {figuresText(it)}
+                  {lateText(it)}
                 </td>
                 <td>{figuresText(it.runbook)}</td>
               </tr>
             ))}
         </tbody>
       </table>
+      {services.some(({ runbook }) => runbook.lostWorkMs) && (
+        <small className="ui-muted">
+          Lost work is that of this failure. Continuity shows the worst case.
+        </small>
+      )}
     </Topic>
   );
 }

@@ -129,7 +129,7 @@ export const recoveryMenuOf = (steps: RecoverySteps, tools: RecoveryTools): Acti
           ]
         : []),
       ...(vms.length > 1
-        ? [{ ...entry(`All ${vms.length}, in this order`, all), separatorBefore: true }]
+        ? [{ ...entry(`All ${vms.length}, sorted by name`, all), separatorBefore: true }]
         : []),
     ];
     return vms.length > 0 ? [{ id: label, label, items }] : [];

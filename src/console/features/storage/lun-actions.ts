@@ -65,6 +65,20 @@ const maintenance = (
       ]
     : [];
 
+const online = ({ stoppedGroup: group }: LunRow, { onCommand, readOnly }: LunActionCallbacks): Action[] =>
+  group
+    ? [
+        {
+          id: 'online',
+          label: 'Bring online…',
+          icon: 'play',
+          disabled: readOnly,
+          asks: offerText('onlineGroup', group),
+          run: () => onCommand('onlineGroup', group),
+        },
+      ]
+    : [];
+
 /** The actions of a LUN, for its context menu and the Actions pane. */
 export const lunActions = (lun: LunRow | undefined, callbacks: LunActionCallbacks): Action[] => {
   if (!lun) return [];
@@ -103,6 +117,7 @@ export const lunActions = (lun: LunRow | undefined, callbacks: LunActionCallback
   };
   return [
     ...(lun.isBlank ? [prepare] : []),
+    ...online(lun, callbacks),
     extend,
     { id: 'more', label: 'More actions', icon: 'settings', items: more },
     ...outsideDrills<Action>(callbacks, {

@@ -5,6 +5,7 @@ import { hostNamed, inject } from '../../../simulation/engine/testing/run.ts';
 import { consoleOf } from '../../view-models/testing/datacenter.ts';
 import { lunRowsIn } from '../../store/selectors/storage/lun-rows.ts';
 import { productDatacenter } from '../../../testing/datacenters/product-datacenters.ts';
+import { lunActions, type LunActionCallbacks } from './lun-actions.ts';
 import { accessText, freeText, LUN_COLUMNS } from './lun-columns.tsx';
 
 it('given an owner in another site than the array, then it has no path, and the list says why', () => {
@@ -69,4 +70,21 @@ it('given a failed controller, then the list does not call access OK', () => {
   engine.runUntil(10 * MINUTE);
   expect(accessText(lunRowsIn(consoleOf(engine).state())[0])).toBe('Works without controller A');
   expect(cellsOf(engine, 'paths')[0]).toBe('');
+});
+
+it('given a shared volume that failed and is presented again, then its menu brings it online', () => {
+  const engine = createEngine(productDatacenter('wholesaler'));
+  const row = () => lunRowsIn(consoleOf(engine).state()).find(({ kind }) => kind === 'csv')!;
+  const onCommand = (name: string, group: string) =>
+    void engine.order(name as 'onlineGroup', { group } as never);
+  const online = () =>
+    lunActions(row(), { onCommand } as LunActionCallbacks).find(({ id }) => id === 'online');
+  expect(online()).toBeUndefined();
+  inject(engine, { kind: 'lunLost', lun: row().id });
+  engine.runUntil(20 * MINUTE);
+  engine.order('healFault', { fault: Object.values(engine.world.faults)[0].id });
+  expect(row().state).toBe('Failed');
+  online()!.run!();
+  engine.runUntil(21 * MINUTE);
+  expect(row().state).toBe('Online');
 });

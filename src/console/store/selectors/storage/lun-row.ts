@@ -3,6 +3,7 @@ import { sharedFolder } from '../../../../simulation/domain/clusters/resource-na
 import type {
   ArrayId,
   ClusterId,
+  GroupId,
   HostId,
   LunId,
   ResourceId,
@@ -42,6 +43,8 @@ export type LunRow = {
   isOwnerDown?: boolean;
   /** `All nodes`: a volume that all nodes mount and none owns. */
   state: ResourceState | 'All nodes' | 'ESX hosts' | 'Not clustered' | 'Not formatted';
+  /** The group of a shared volume that is Offline or Failed. Any other disk comes online with its machine. */
+  stoppedGroup?: GroupId;
   sizeMB: number;
   freeMB: number;
   /** No host can read the volume, so its free space is unknown. */
@@ -127,10 +130,13 @@ const stateLabelOf = ({ lun, disk }: LunContext): LunRow['state'] => {
   return lun.kind === 'vmfs' ? 'ESX hosts' : 'All nodes';
 };
 
+const isStopped = (disk: Resource | undefined): disk is Resource =>
+  disk?.state === 'Offline' || disk?.state === 'Failed';
+
 const isUnreadable = ({ lun, disk, owner, array }: LunContext): boolean => {
   if (lun.lost || lun.broken || isVolumeOffline(lun) || (array && arrayFailure(array))) return true;
   if (lun.kind === 'plain' && isDown(owner)) return true;
-  return disk?.state === 'Offline' || disk?.state === 'Failed';
+  return isStopped(disk);
 };
 
 /** Returns the fields on access. An unreadable volume gets no warning of low space, because no host can measure it. */
@@ -173,6 +179,7 @@ export const lunRowOf = (lun: Lun, { tables, disks, guests }: LunLookups): LunRo
     ownerName: owner?.name ?? '',
     ...(isDown(owner) && { isOwnerDown: true }),
     state: stateLabelOf(context),
+    ...(lun.kind === 'csv' && isStopped(disk) && { stoppedGroup: disk.group }),
     sizeMB: lun.sizeMB,
     space: shownSpace(lun),
     freeMB: lun.sizeMB - lun.usedMB,

@@ -45,7 +45,10 @@ export function TablePage({ table, onOpen, onPurchase, onFill, onFigures }: Prop
   return (
     <>
       <PlanHeadline sentence={said?.headline ?? 'Playing four failures…'}>{said?.cause}</PlanHeadline>
-      <Folds folds={folds} note={<small className="ui-muted">Simulated times; ~ assumed</small>}>
+      <Folds
+        folds={folds}
+        note={<small className="ui-muted">Simulated from Setup, without injected faults; ~ assumed</small>}
+      >
         {isColumn && <FailurePicker table={table} order={order} chosen={single} onChoose={choose} />}
         <OutcomeTable {...{ table, pointed, onOpen }} failures={isColumn ? [single] : FAILURE_KINDS} />
         {empty && (

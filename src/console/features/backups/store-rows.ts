@@ -1,5 +1,4 @@
 /** The rows of the Backups view. */
-import { pointsOf } from '../../../simulation/domain/backup/points.ts';
 import { PROTECTION_LABELS, type BackupStore } from '../../../simulation/domain/backup/stores.ts';
 import { machinesText } from '../../../simulation/domain/diagnosis/wording.ts';
 import type { SimMs } from '../../../simulation/domain/units.ts';
@@ -7,7 +6,8 @@ import { momentText } from '../../store/clock.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { stableRows } from '../../store/memo/stable-rows.ts';
 import { nameOfIn } from '../../store/name-of.ts';
-import { storeClockOf, storeHealth, type StoreHealth } from '../../store/selectors/storage/store-health.ts';
+import { storeHealth, type StoreHealth } from '../../store/selectors/storage/store-health.ts';
+import { storePointsIn } from '../../store/selectors/storage/store-points.ts';
 import { placeText, scheduleText } from '../../view-models/disaster/store-text.ts';
 
 export type StoreRow = Pick<BackupStore, 'id' | 'name' | 'assumed' | 'keep' | 'restoreMBs' | 'lastTested'> &
@@ -19,7 +19,7 @@ export type StoreRow = Pick<BackupStore, 'id' | 'name' | 'assumed' | 'keep' | 'r
 
 const rowOf = (store: BackupStore, state: DatacenterState): StoreRow => {
   const { id, name, assumed, keep, restoreMBs, lastTested, machines } = store;
-  const points = pointsOf(store, storeClockOf(state));
+  const points = storePointsIn(store, state);
   const timeOf = (at: SimMs | undefined) =>
     at === undefined ? 'None' : momentText(state.datacenter!.startsAt, at, state.at);
   return {

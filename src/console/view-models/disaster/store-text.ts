@@ -1,12 +1,12 @@
 /** The words for a backup store's settings and contents. */
-import { eachPoint } from '../../../simulation/domain/backup/points.ts';
 import { PROTECTION_LABELS, type BackupStore } from '../../../simulation/domain/backup/stores.ts';
 import { namesOf } from '../../../simulation/domain/diagnosis/wording.ts';
 import { HOUR } from '../../../simulation/domain/units.ts';
 import { formatCount, formatDuration, formatQuantity } from '../../../lib/format/format.ts';
 import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';
 import { nameOfIn } from '../../store/name-of.ts';
-import { queuesAt, storeClockOf, storeHealth } from '../../store/selectors/storage/store-health.ts';
+import { queuesAt, storeHealth } from '../../store/selectors/storage/store-health.ts';
+import { storePointsIn } from '../../store/selectors/storage/store-points.ts';
 
 export const placeText = ({ outside, site }: BackupStore, { sites }: Pick<Tables, 'sites'>): string =>
   outside ? 'Outside' : ((site && sites.get(site)?.name) ?? 'In the server room');
@@ -35,7 +35,7 @@ export const storeCaptionsOf = (store: BackupStore, state: DatacenterState): str
   const restores = status === 'busy' ? restoreTexts(store, state) : [];
   if (restores.length > 0) return restores;
   if (status !== 'ok' && status !== 'busy') return [says];
-  const count = formatQuantity(eachPoint(store, storeClockOf(state)).toArray().length, 'backup');
+  const count = formatQuantity(storePointsIn(store, state).length, 'backup');
   const kind = `${count}, ${PROTECTION_LABELS[store.protection].toLowerCase()}`;
   const place = store.outside ? ', off-site' : '';
   return store.assumed ? [`Assumed: ${kind}${place}`, 'Assumed'] : [kind + place, kind, count];

@@ -1,17 +1,13 @@
 /** The backup stores of the stage: each in its site, or below the picture, with what it holds or does. */
 import type { DatacenterState } from '../../../console/store/datacenter-store.ts';
 import { hasLostFiles } from '../../../console/store/selectors/storage/shown-stores.ts';
-import {
-  storeClockOf,
-  storeHealth,
-  storeIconOf,
-} from '../../../console/store/selectors/storage/store-health.ts';
+import { storeHealth, storeIconOf } from '../../../console/store/selectors/storage/store-health.ts';
+import { storePointsIn } from '../../../console/store/selectors/storage/store-points.ts';
 import { lastDisasterIn } from '../../../console/view-models/disaster/current.ts';
 import { storeCaptionsOf } from '../../../console/view-models/disaster/store-text.ts';
 import type { Box } from '../../../console/view-models/layout/geometry.ts';
 import { storeBoxesIn, type PictureLayout } from '../../../console/view-models/layout/layout.ts';
 import { formatQuantity } from '../../../lib/format/format.ts';
-import { eachPoint } from '../../../simulation/domain/backup/points.ts';
 import type { BackupStore } from '../../../simulation/domain/backup/stores.ts';
 import { firstThatFits, FONT_SIZE, fromPixels, SHAPE, textWidth } from './geometry.ts';
 
@@ -20,9 +16,7 @@ const STATES = { ok: 'fine', warning: 'halted', error: 'failed', busy: 'moving' 
 /** Counts the backups from before the last disaster, for as long as machines wait for their files. */
 const survivorsIn = (store: BackupStore, state: DatacenterState): number =>
   hasLostFiles(state)
-    ? eachPoint(store, storeClockOf(state))
-        .filter((at) => at <= lastDisasterIn(state)!.at)
-        .toArray().length
+    ? storePointsIn(store, state).filter((at) => at <= lastDisasterIn(state)!.at).length
     : 0;
 
 const stageStoreOf = (store: BackupStore, rect: Box, state: DatacenterState) => {

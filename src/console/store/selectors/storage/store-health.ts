@@ -1,14 +1,9 @@
 /** The state of a backup store, for the picture, the tree and the Backups view. */
-import { eachPoint } from '../../../../simulation/domain/backup/points.ts';
 import type { BackupStore } from '../../../../simulation/domain/backup/stores.ts';
 import type { DatacenterState } from '../../datacenter-store.ts';
+import { storePointsIn } from './store-points.ts';
 
 export type StoreHealth = { status: 'ok' | 'warning' | 'error' | 'busy'; says: string };
-
-export const storeClockOf = ({ datacenter, at }: Pick<DatacenterState, 'datacenter' | 'at'>) => ({
-  startsAt: datacenter!.startsAt,
-  now: at,
-});
 
 export const storeIconOf = ({ protection, outside }: BackupStore): 'tape' | 'cloud' | 'store' =>
   protection === 'offline' ? 'tape' : outside ? 'cloud' : 'store';
@@ -25,7 +20,7 @@ export const storeHealth = (store: BackupStore, state: DatacenterState): StoreHe
   if (queuesAt(id, state).some(({ running }) => running.length > 0))
     return { status: 'busy', says: 'Restoring' };
   const loss = lost.at(-1);
-  if (loss && eachPoint(store, storeClockOf(state)).next().done)
+  if (loss && storePointsIn(store, state).length === 0)
     return { status: 'error', says: loss.by === 'attack' ? 'Backups deleted' : 'Empty' };
   return site && state.tables.sites.get(site)?.down
     ? { status: 'warning', says: 'No power' }

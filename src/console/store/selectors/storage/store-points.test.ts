@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Fault } from '../../../../simulation/domain/faults.ts';
 import { DAY } from '../../../../simulation/domain/units.ts';
-import { pointsOfVm } from '../../../../simulation/engine/hardware/stores.ts';
+import { pointsOfVm, storeClockIn } from '../../../../simulation/engine/hardware/stores.ts';
 import { struck } from '../../../view-models/testing/disasters.ts';
 import { storeHealth } from './store-health.ts';
 import { storePointsIn } from './store-points.ts';
@@ -11,7 +11,9 @@ const CLOUD = { name: 'Cloud', outside: true, protection: 'immutable' } as const
 const daysAfter = (fault: Fault) => {
   const opened = struck('wholesaler', fault, [CLOUD]);
   opened.engine.runUntil(3 * DAY);
-  return { world: opened.engine.world, state: opened.state() };
+  const [{ world }, state] = [opened.engine, opened.state()];
+  const { startsAt } = storeClockIn(world);
+  return { world, state: { ...state, datacenter: { ...state.datacenter!, startsAt } } };
 };
 
 it.each<Fault>([

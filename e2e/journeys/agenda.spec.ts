@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { Lab } from '../console.ts';
 import { closeDebrief } from '../debrief.ts';
 import { finishDrill, takeTicket } from '../drills.ts';
-import { beginAgenda, learnOf } from '../learn.ts';
+import { beginAgenda, chooseTopic, learnOf } from '../learn.ts';
 import { asRecipient, downloaded } from '../sharing.ts';
 import { csvOf, dropFiles, press } from '../trainer.ts';
 
@@ -47,6 +47,7 @@ test('given a saved setup, when its agenda is sent as a file, then a learner tra
     await expect(page.getByRole('dialog')).toContainText('Left out. Ransomware: There is no way back');
     await press(page, 'Add a night');
     await page.getByRole('button', { name: 'Save as HTML file' }).waitFor();
+    await expect(items.last()).toBeInViewport();
     await press(page, 'Remove “What a cluster is”');
     await press(page, 'Move “What a failover costs” down');
     await expect(page.getByRole('button', { name: 'Move “What a failover costs” down' })).toBeFocused();
@@ -69,6 +70,13 @@ test('given a saved setup, when its agenda is sent as a file, then a learner tra
     await expect(learnOf(there).getByRole('listitem', { name: NIGHT })).toContainText('not passed');
     await press(learnOf(there), 'Hand in');
     return readFileSync(await withRealNames(there), 'utf8');
+  });
+
+  await test.step('My drills has the drills of the agenda in one fold', async () => {
+    await press(page, 'Learn');
+    await chooseTopic(page, 'My drills');
+    await learnOf(page).getByText(`Disasters and nights on “${COMPANY}” (7)`).click();
+    await expect(learnOf(page).getByRole('listitem', { name: DISASTER })).toBeVisible();
   });
 
   await test.step('Results verifies the attempts without the file of the agenda', async () => {

@@ -20,7 +20,7 @@ export const learnDialogs: DialogRows<LearnDialog> = {
     render: (opened, tools) => <DisasterDrill {...opened} {...tools} />,
   },
   agenda: {
-    title: 'Agenda for a class',
+    title: 'Agenda',
     render: ({ isForSetup }, tools) => <NewAgenda isForSetup={isForSetup} {...tools} />,
   },
   results: { title: 'Results', render: (_, tools) => <Results {...tools} /> },

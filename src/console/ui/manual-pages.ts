@@ -7,7 +7,7 @@ import { VIEWS, type ViewTitle } from './layout/views.ts';
 export const MANUAL_PAGES = {
   'validation.html': ['Validation'],
   'validation.html#show-me': ['Show me'],
-  'for-trainers.html#send-an-agenda': ['Agenda', 'Agenda for a class'],
+  'for-trainers.html#send-an-agenda': ['Agenda', 'Agenda for a class', 'Agenda for a datacenter'],
   'for-trainers.html#collect-results': ['Results'],
   'for-trainers.html#who-is-ready': ['Exercise record'],
   'compare.html': ['Compare'],

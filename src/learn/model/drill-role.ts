@@ -13,3 +13,7 @@ export const roleOf = (drill: object): DrillRole | undefined => {
   if (nightNumber(title) !== null) return 'night';
   return DRILLS.some((bundled) => bundled.title === title) ? undefined : disaster?.failure;
 };
+
+/** Returns the name of the datacenter for which a drill file was generated; undefined for any other drill. */
+export const generatedFor = (file: object): string | undefined =>
+  roleOf(file) && (file as { datacenter: { name: string } }).datacenter.name;

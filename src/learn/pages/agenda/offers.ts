@@ -1,6 +1,6 @@
 import { KIND_NAMES, type LearnItem } from '../../model/item.ts';
 import type { HandedItem } from '../../model/result.ts';
-import { roleOf } from '../../model/drill-role.ts';
+import { generatedFor } from '../../model/drill-role.ts';
 import { TOPICS } from '../../model/topics.ts';
 import type { AgendaOffer } from '../../views/agenda/agenda-items.tsx';
 import { localTime } from '../../views/trainer/local-time.ts';
@@ -18,7 +18,7 @@ export const itemsWith = (own: readonly OwnDrill[] = []): LearnItem[] => [
     kind: 'drill' as const,
     id: identity,
     title: name,
-    facts: roleOf(file) ? (file as { datacenter: { name: string } }).datacenter.name : localTime(keptAt),
+    facts: generatedFor(file) ?? localTime(keptAt),
     file,
   })),
   ...ITEMS,

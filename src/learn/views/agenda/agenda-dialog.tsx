@@ -72,7 +72,7 @@ export function AgendaDialog(props: Props) {
   );
   return (
     <Dialog
-      title="Agenda for a class"
+      title={datacenter ? 'Agenda for a datacenter' : 'Agenda for a class'}
       open
       wide
       onClose={onClose}

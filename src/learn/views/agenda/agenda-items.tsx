@@ -79,8 +79,15 @@ function Chosen({ rows, items, onChange }: Pick<Props, 'items' | 'onChange'> & {
   );
 }
 
+const isGenerated = ({ file }: AgendaOffer): boolean => file !== undefined && roleOf(file) !== undefined;
+
 export function AgendaItems({ items, datacenter, offers, onChange }: Props) {
   const rows = withKeys(unpackedItems({ items, datacenter }).map((item) => rowOf(item, offers)));
+  // Generated drills come last, because every agenda that was sent has added some.
+  const groups = Map.groupBy(
+    offers.toSorted((a, b) => Number(isGenerated(a)) - Number(isGenerated(b))),
+    (offer) => (isGenerated(offer) ? 'Disasters and nights of earlier agendas' : offer.group),
+  );
   const tick = (offer: AgendaOffer) => {
     const isOn = rows.some((row) => row.offer === offer);
     const toggled = () =>
@@ -102,15 +109,12 @@ export function AgendaItems({ items, datacenter, offers, onChange }: Props) {
     <div className="agenda-lists">
       <Chosen {...{ rows, items, onChange }} />
       <div className="agenda-offers">
-        {Array.from(
-          Map.groupBy(offers, ({ group }) => group),
-          ([group, members]) => (
-            <fieldset key={group}>
-              <legend>{group}</legend>
-              {members.map(tick)}
-            </fieldset>
-          ),
-        )}
+        {Array.from(groups, ([group, members]) => (
+          <fieldset key={group}>
+            <legend>{group}</legend>
+            {members.map(tick)}
+          </fieldset>
+        ))}
       </div>
     </div>
   );

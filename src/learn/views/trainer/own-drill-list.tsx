@@ -2,6 +2,7 @@
 import { useId, useState } from 'react';
 import { useOpening, type OpenOther } from '../../../console/api-hooks/opening.ts';
 import type { Draft } from '../../model/draft.ts';
+import { generatedFor } from '../../model/drill-role.ts';
 import { bestScore } from '../../model/progress.ts';
 import { Button } from '../../../console/ui/controls/button.tsx';
 import { FormProblem } from '../../../console/ui/controls/form-row.tsx';
@@ -86,15 +87,33 @@ function Item({
 
 export function OwnDrillList({ drills, ...props }: ListProps) {
   const titleId = useId();
+  // Each agenda for a datacenter adds about seven drills, which would bury those that a trainer wrote.
+  const groups = Map.groupBy(drills, ({ file }) => generatedFor(file));
+  const list = (some: readonly OwnDrill[]) =>
+    some.length > 0 && (
+      <ul className="trainer-items">
+        {some.map((drill) => (
+          <Item key={drill.id} drill={drill} {...props} />
+        ))}
+      </ul>
+    );
   return (
     drills.length > 0 && (
       <section aria-labelledby={titleId} className="trainer-stack">
         <h3 id={titleId}>My drills</h3>
-        <ul className="trainer-items">
-          {drills.map((drill) => (
-            <Item key={drill.id} drill={drill} {...props} />
-          ))}
-        </ul>
+        {list(groups.get(undefined) ?? [])}
+        {Array.from(
+          groups,
+          ([datacenter, some]) =>
+            datacenter !== undefined && (
+              <details key={datacenter} open={some.some(({ isStored }) => !isStored)}>
+                <summary>
+                  Disasters and nights on “{datacenter}” ({some.length})
+                </summary>
+                {list(some)}
+              </details>
+            ),
+        )}
       </section>
     )
   );

@@ -13,7 +13,10 @@ const NewAgenda = lazyComponent(async () => (await import('./pages/agenda/new-ag
 const Results = lazyComponent(async () => (await import('./pages/trainer/results.tsx')).Results);
 
 export const learnDialogs: DialogRows<LearnDialog> = {
-  learn: { title: 'Learn', render: ({ asked }, tools) => <Learn key={asked} asked={asked} {...tools} /> },
+  learn: {
+    title: 'Learn',
+    render: ({ asked, watched }, tools) => <Learn key={asked} {...{ asked, watched }} {...tools} />,
+  },
   'on-call': { title: 'On call', render: (_, tools) => <OnCall {...tools} /> },
   'disaster-drill': {
     title: 'Practice it',

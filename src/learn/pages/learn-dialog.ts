@@ -5,8 +5,8 @@ import type { Scenario } from '../../simulation/domain/scenario.ts';
 import type { Strike } from '../../simulation/domain/runbook/strike.ts';
 
 export type LearnDialog =
-  /** `asked` is the key of an item to start immediately. */
-  | { kind: 'learn'; asked?: string }
+  /** `asked` is the key of an item to start immediately. `watched` is the story that has just ended. */
+  | { kind: 'learn'; asked?: string; watched?: string }
   | { kind: 'on-call' }
   | { kind: 'disaster-drill'; setup: Scenario; strike: Strike }
   | { kind: 'agenda'; isForSetup?: true }

@@ -22,7 +22,7 @@ type Begin = (item: LearnItem, keep: boolean) => Promise<{ ok: true }>;
 const OPENED = Promise.resolve({ ok: true } as const);
 const nothing = () => {};
 
-const show = (asked?: string, open: Begin = () => OPENED) => {
+const show = (asked?: string, open: Begin = () => OPENED, watched?: string) => {
   const begin = vi.fn<Begin>(open);
   const callbacks = { begin, onStory: nothing, onCall: nothing, onClose: nothing, chooseFile: nothing };
   openConsole({ nodes: 2, vmsPerNode: 1 }).render(
@@ -30,6 +30,7 @@ const show = (asked?: string, open: Begin = () => OPENED) => {
       {...callbacks}
       items={ITEMS}
       asked={asked}
+      watched={watched}
       openTitle={null}
       forTrainers={[]}
       ownDrills={null}
@@ -170,4 +171,9 @@ it('given a topic, then its chart is that of 2025, and one click shows 2008', as
   expect(screen.getByRole('figure').textContent).toContain('on Server 2025');
   fireEvent.click(screen.getByRole('button', { name: 'Show 2008' }));
   expect(screen.getByRole('figure').textContent).toContain('on Server 2008');
+});
+
+it('given a story of a later topic that has just ended, then Learn opens on that topic', async () => {
+  show(undefined, undefined, 'the-backups-are-gone');
+  expect(await screen.findByRole('heading', { name: 'What if the backups are gone too?' })).toBeDefined();
 });

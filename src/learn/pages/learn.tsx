@@ -25,13 +25,14 @@ import { useTrainerActions } from './trainer/use-trainer-actions.ts';
 
 type LearnProps = Pick<ViewProps, 'goTo'> & {
   asked?: string;
+  watched?: string;
   files: LazyFiles;
   onOpen: (dialog: OpenedDialog | null) => void;
 };
 
 const CHANGE_LEARNER = { id: 'learner', label: 'Change the learner…', run: () => chooseAgenda(undefined) };
 
-export function Learn({ asked, files: load, goTo, onOpen }: LearnProps) {
+export function Learn({ asked, watched, files: load, goTo, onOpen }: LearnProps) {
   const files = use(load());
   const openTitle = useDatacenter(({ exercise }) => exercise && unfinishedTitle(exercise));
   const isRedacted = useDatacenter((state) => state.isRedacted);
@@ -53,6 +54,7 @@ export function Learn({ asked, files: load, goTo, onOpen }: LearnProps) {
     <TopicsDialog
       items={itemsWith(agenda ? own : [])}
       asked={asked}
+      watched={watched}
       openTitle={isOfAnother ? null : openTitle}
       begin={(item, keep) => {
         if (item.kind === 'question') goTo('overview');

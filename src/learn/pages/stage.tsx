@@ -1,4 +1,5 @@
 /** The stage of Present, whose stories are sorted by the topics of Learn, and count as progress there. */
+import { useCallback, useRef } from 'react';
 import type { DialogTools } from '../../console/routing/slots.ts';
 import { Present, type PresentProps } from '../../present/present.tsx';
 import { STORIES } from '../../present/story/catalog.ts';
@@ -10,13 +11,21 @@ const stories = TOPICS.flatMap(({ title: topic, story = [] }) =>
   story.map((id) => ({ ...STORIES.find((one) => one.id === id)!, topic })),
 );
 
-const onWatched = (id: string) => recordWatched('story', id);
-
 export function StageWithTopics({
   onOpen,
   ...props
 }: PresentProps & Pick<DialogTools<LearnDialog>, 'onOpen'>) {
+  const watched = useRef<string>(undefined);
+  const onWatched = useCallback((id: string) => {
+    watched.current = id;
+    recordWatched('story', id);
+  }, []);
   return (
-    <Present {...props} stories={stories} onWatched={onWatched} onLearn={() => onOpen({ kind: 'learn' })} />
+    <Present
+      {...props}
+      stories={stories}
+      onWatched={onWatched}
+      onLearn={() => onOpen({ kind: 'learn', watched: watched.current })}
+    />
   );
 }

@@ -16,7 +16,7 @@ import { PathTotal } from './path-total.tsx';
 import { itemNamed, stationsOf, type Station } from './path.ts';
 import { useProgressTools, type ProgressToolResult } from './progress-tools.ts';
 import { StationSteps, StepList, type StepCallbacks } from './step-list.tsx';
-import { nextOf, learnStepOf, learnStepsOf } from './steps.ts';
+import { nextOf, learnStepOf, learnStepsOf, type LearnStep } from './steps.ts';
 import { TopicList, type TopicChoice } from './topic-list.tsx';
 import { TopicPage } from './topic-page.tsx';
 import { useStartItem, type StartItemCallbacks } from './use-start-item.ts';
@@ -26,6 +26,8 @@ type TopicsDialogProps = StartItemCallbacks & {
   items: readonly LearnItem[];
   /** The key of the item that a URL or the search requested. */
   asked?: string;
+  /** The story that has just ended. Its topic is shown while a lesson is left there. */
+  watched?: string;
   /** The title of the lesson or drill that is in progress. */
   openTitle: string | null;
   forTrainers: readonly Action[];
@@ -125,6 +127,11 @@ function Path({ items, ownDrills, opensAt, frame, next, onBegin }: PathProps) {
   );
 }
 
+const lessonAfter = (story: string | undefined, items: readonly LearnItem[], steps: readonly LearnStep[]) => {
+  const topic = items.find(({ kind, id }) => kind === 'story' && id === story)?.topic;
+  return topic && steps.find(({ item, isDone }) => item.topic === topic && item.kind === 'lesson' && !isDone);
+};
+
 export function TopicsDialog(props: TopicsDialogProps) {
   const { items, asked, openTitle, forTrainers, chooseFile, ownDrills, agenda, onCall, onClose } = props;
   const { progress, trouble } = useProgress();
@@ -204,7 +211,10 @@ export function TopicsDialog(props: TopicsDialogProps) {
           <article>{agenda.page}</article>,
         )
       ) : (
-        <Path {...{ items, ownDrills, frame, ...callbacks }} opensAt={wanted ?? open ?? lead?.item} />
+        <Path
+          {...{ items, ownDrills, frame, ...callbacks }}
+          opensAt={wanted ?? open ?? (lessonAfter(props.watched, items, steps) ?? lead)?.item}
+        />
       )}
       <div className="topics-close">
         <ToolButton iconOnly action={{ id: 'close', label: 'Close', icon: 'close', run: onClose }} />

@@ -24,6 +24,8 @@ export type StageMachine = MachineAppearance & {
   host: HostId;
   /** The machine's name for the audience, and shorter ones for small tiles. */
   titles: string[];
+  /** The first title is the service that waits for the machine. */
+  isNamedByService: boolean;
   /** The time until the machine is available, as text. */
   left: string;
   fraction: number | undefined;
@@ -125,7 +127,8 @@ export const stageMachineOf = (
   const own = appearanceOf(vm, tile, view.newsSince);
   const look = partners ? partnerAppearance(vm, partners, own) : own;
   const isForward = focus.includes(vm);
-  const words = [...(view.camera.isPlain ? serviceOf(vm, view) : []), ...titlesOf(vm, state)];
+  const service = view.camera.isPlain ? serviceOf(vm, view) : [];
+  const words = [...service, ...titlesOf(vm, state)];
   const hasTwin =
     isForward &&
     !state.datacenter?.realNames &&
@@ -137,6 +140,7 @@ export const stageMachineOf = (
     vm,
     host: standsOn(vm, state.tables),
     titles: hasTwin ? [`${words[0]}, ${partners ? 'with a' : 'no'} partner`, vm.name, ...words] : words,
+    isNamedByService: service.length > 0,
     left: isUnderWay ? (tile.left ?? '') : '',
     fraction: isUnderWay ? tile.fraction : undefined,
     users: usersOf(vm, partners, vmCondition(vm, state)),

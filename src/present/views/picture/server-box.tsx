@@ -100,7 +100,11 @@ export function ServerBox({ server }: { server: StageServer }) {
         {row.bar.tone === 'busy' && <Bar {...row.bar} />}
       </div>
       {hasVote !== null && <StageVote counts={hasVote} />}
-      {hasBay && <i className="stage-host-bay" style={positionStyleOf(bayOf(server), box)} />}
+      {hasBay && (
+        <i className="stage-host-bay" style={positionStyleOf(bayOf(server), box)}>
+          <Icon name="hourglass" />
+        </i>
+      )}
       <div
         className="stage-tank"
         style={positionStyleOf(tank, box)}

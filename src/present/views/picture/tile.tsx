@@ -45,10 +45,11 @@ const contentOf = (tile: Tile) => {
   const hasShape =
     role === 'here' && (toneOf(tile) !== 'ok' || tile.isIcon === false) && width >= shortest + SHAPE;
   const room = width - (hasShape ? SHAPE : 0);
-  // In a row, the reason why a machine is down matters more than its full name.
+  // In a row, the reason why a machine is down matters more than its full name, but not more than its service.
   const reason =
     tile.isIcon === false && machine.tone === 'error' ? textWidth(detailsOf(tile).at(-1) ?? '') + 1 : 0;
   const title =
+    (machine.isNamedByService && firstThatFits(machine.titles.slice(0, 1), room)) ||
     firstThatFits(machine.titles, room - reason) ||
     firstThatFits(machine.titles, room) ||
     (reason > 0 ? firstThatFits(endingsOf(machine.vm.name), room) : '');

@@ -17,7 +17,7 @@ import {
 } from '../../simulation/domain/exercise/drill.ts';
 import { NEW_DESIGNS } from '../../simulation/domain/new-datacenter/designs.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
-import { MINUTE } from '../../simulation/domain/units.ts';
+import { MINUTE, HOUR } from '../../simulation/domain/units.ts';
 import { productDatacenter } from '../datacenters/product-datacenters.ts';
 import { once } from '../once.ts';
 import { eachNth, IS_THOROUGH, sampleSize } from '../sample-size.ts';
@@ -25,6 +25,7 @@ import { followRunbook } from './learner.ts';
 import { writeResult } from '../../learn/trainer/result-file.ts';
 import { checkResults } from '../../learn/trainer/check-results.ts';
 import { neutralResult } from '../../learn/trainer/neutral-drill.ts';
+import { excess } from '../../simulation/domain/exercise/attempt.ts';
 
 const SAMPLES = readdirSync(new URL('../../../public/datacenters/', import.meta.url))
   .map((file) => [file, productDatacenter(file.replace('.json', ''))] as const)
@@ -109,6 +110,19 @@ describe.each<readonly [string, Scenario]>([...SAMPLES, ...COMPANIES])('given %s
       const hasSteps = drill.variants[0].solution.length > 0;
       expect([drill.title, verdict.passed]).toEqual([drill.title, !hasSteps]);
       expect(review.flags.map(({ text }) => text.split(':')[0])).toEqual(hasSteps ? ['Left out'] : []);
+    }
+  });
+
+  it('when every step comes 3.5 h late, then the drill fails wherever a service is 3 h later, however long the waits', () => {
+    for (const { drill } of drills()) {
+      const { passed, services } = verdictOf(
+        drill,
+        drill.variants[0].solution.map((move) => ({ ...move, at: move.at + 3.5 * HOUR })),
+      );
+      const isLate = services!.some(
+        ({ downtimeMs, runbook }) => excess(downtimeMs, runbook.downtimeMs) > 3 * HOUR,
+      );
+      expect([drill.title, isLate && passed]).toEqual([drill.title, false]);
     }
   });
 

@@ -15,9 +15,10 @@ type Conditions = DrillFile['checks'][number]['conditions'];
 
 const upTo = (ms: SimMs): string => `<=${formatFileDuration(ms)}`;
 
-/** Earns nothing from a quarter more on, which is at least an hour. A long delivery excuses no more than half a day. */
-const sliding = (ms: SimMs): string =>
-  `${formatFileDuration(ms)}..${formatFileDuration(ms + Math.min(12 * HOUR, Math.max(HOUR, Math.ceil(ms / 4))))}`;
+/** A delay costs the same after any failure: that new hardware takes ten days excuses no idle hour. */
+const SLIDE_MS = 4 * HOUR;
+
+const sliding = (ms: SimMs): string => `${formatFileDuration(ms)}..${formatFileDuration(ms + SLIDE_MS)}`;
 
 /** Returns the limit for a target that the runbook meets. It never takes the time to act away. */
 const targetOf = (reachedMs: SimMs, allowedMs: SimMs | null): string | undefined =>
@@ -73,7 +74,7 @@ export const disasterChecksOf = (
           } as const,
         ]
       : []),
-    // Any delay costs points. On a scale of days, the sliding limit alone would round a lost hour away.
+    // Any delay costs points. The sliding limit alone would round a few minutes away.
     limit(
       10,
       'No service is back later than in the runbook',

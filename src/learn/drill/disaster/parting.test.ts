@@ -32,13 +32,6 @@ describe("given the wholesaler's destroyed array", () => {
     expect(verdict.score).toBeLessThan(90);
   });
 
-  it('when the hardware is ordered half a day late, then the drill fails', () => {
-    const { verdict } = playing((it) =>
-      it.do === 'replaceHardware' ? { ...it, at: it.at + 12 * HOUR } : it,
-    );
-    expect(verdict.passed).toBe(false);
-  });
-
   it('when SQL is restored instead of failed over, then Picking misses its target, and loses the work since 22:00', () => {
     const { verdict, review } = playing((it) =>
       it.do === 'failOverVm' && it.vm === 'SQL' ? { at: it.at, do: 'restoreMachines', vms: ['SQL'] } : it,

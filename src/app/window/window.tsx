@@ -73,6 +73,12 @@ const markListFocus = ({ type, target, currentTarget }: FocusEvent) =>
     type === 'focus' && target.matches('.ui-grid, .ui-tree, .ui-tree *'),
   );
 
+/** Without Learn, nothing can be practiced. */
+const practiceWith = (open: (dialog: OpenedDialog) => void) => {
+  const { drillDialog } = SLOTS;
+  return drillDialog && ((...args: Parameters<typeof drillDialog>) => open(drillDialog(...args)));
+};
+
 export function Window({ apiMode, files }: { apiMode: () => string; files: LazyFiles }) {
   const { route, go } = useRoute();
   const runAction = useRunAction();
@@ -137,7 +143,6 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: LazyF
   const [presenting, setPresenting] = useState<object | null>(null);
   const isPresenting = presenting !== null;
   const tools = { files, goTo: props.goTo, onOpen: open };
-  const { drillDialog } = SLOTS;
   const callbacks = {
     onKill: (host: HostId | null) => open({ kind: 'kill', host }),
     onHeal: heal,
@@ -148,7 +153,7 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: LazyF
     onFaults: showFaults,
     onImport: () => open(importDialog ?? null),
     onAgenda: () => open(SLOTS.agendaDialog ?? null),
-    onPractice: drillDialog && ((...args: Parameters<typeof drillDialog>) => open(drillDialog(...args))),
+    onPractice: practiceWith(open),
     onReport: () => open({ kind: 'report' }),
     onPrint: (section: ReportSection) => open({ kind: 'report', section }),
     onCompare: (request: CompareRequest) => open({ kind: 'compare', ...request }),

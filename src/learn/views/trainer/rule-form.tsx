@@ -26,7 +26,9 @@ export function RuleForm({ rule, items, onChange }: RuleFormProps) {
               onChange={({ target }) => change({ minScore: Number(target.value) })}
             >
               {MIN_SCORES.map((score) => (
-                <option key={score}>{score}</option>
+                <option key={score} value={score}>
+                  {score}
+                </option>
               ))}
             </select>
           </label>

@@ -1,9 +1,15 @@
 /** The film of a recovery from a disaster. It lasts for days, and also has an ending if some machines stay down. */
 import type { Film, FilmEnding, FilmScene, ServiceReturn } from '../../../domain/film/film.ts';
 import type { JobKind } from '../../../domain/actions/job-labels.ts';
+import type { VmId } from '../../../domain/ids.ts';
 import type { SimSpan } from '../../../domain/services/intervals.ts';
 import { HOUR, type SimMs } from '../../../domain/units.ts';
-import { costOfIncident, affectedMs, type FoundIncident } from '../../business/incident-period.ts';
+import {
+  costOfIncident,
+  affectedMs,
+  type Disruption,
+  type FoundIncident,
+} from '../../business/incident-period.ts';
 import { servicesIn } from '../../business/services/defined.ts';
 import { machineOutages } from '../../business/figures/losses.ts';
 import { allOf } from '../../kernel/small-tables.ts';
@@ -97,6 +103,16 @@ const untilLastReturn = (world: World, incident: FoundIncident): FoundIncident |
   return { ...incident, to: last.to, isOpen: false, hindrances: [...hindrances, last] };
 };
 
+/** Of machines that stand in for each other, the first to return ends the wait, whichever of them began it. */
+const lastMachineOf = (wait: Disruption, outageBehind: ReturnType<typeof outagesBehindIn>): VmId | null => {
+  const { cause, together = [] } = wait.interval!;
+  const outages = [cause, ...together].flatMap(
+    (one) => outageBehind({ ...wait, interval: { ...wait.interval!, cause: one } }) ?? [],
+  );
+  const ended = outages.filter(({ to }) => to !== null && to <= wait.to);
+  return ended.toSorted((a, b) => a.to! - b.to!).at(-1)?.vm ?? null;
+};
+
 const returnsOf = (world: World, { hindrances }: FoundIncident): ServiceReturn[] => {
   const used = new Set<string | undefined>(usedByPeople(servicesIn(world)).map(({ name }) => name));
   const waits = hindrances.filter((it) => used.has(it.interval?.service) && !it.planned && !isSlow(it));
@@ -104,7 +120,7 @@ const returnsOf = (world: World, { hindrances }: FoundIncident): ServiceReturn[]
   const last = new Map(waits.toSorted((a, b) => a.to - b.to).map((it) => [it.interval!.service, it]));
   return [...last]
     .filter(([, { to }]) => to <= world.now)
-    .map(([service, wait]) => ({ service, at: wait.to, lastFor: outageBehind(wait)?.vm ?? null }))
+    .map(([service, wait]) => ({ service, at: wait.to, lastFor: lastMachineOf(wait, outageBehind) }))
     .toSorted((a, b) => a.at - b.at);
 };
 

@@ -117,7 +117,7 @@ checkClaims('backups-that-survive', [
       'Watch FILE, which is as large as nearly all others together.',
     ],
     (begin) => {
-      // At 72 GB an hour, DC1 takes 1.25 h and 8 h of repair, SQL 7.5 h, and FILE 25 h of all 51.25 h.
+      // At 67 GB an hour, DC1 takes 1.25 h and 8 h of repair, SQL 7.5 h, and FILE 25 h of all 51.25 h.
       const after = (...vms: string[]) => contained(begin().act(IMMUTABLE)).act(DIRECTORY, restore(...vms));
       after('SQL', 'FILE')
         .wait(17 * HOUR)
@@ -134,7 +134,7 @@ checkClaims('backups-that-survive', [
     (begin) => {
       const learner = contained(begin().act(IMMUTABLE, store({ name: 'Disks', protection: 'offline' })))
         .act(DIRECTORY, restore('SQL'), { do: 'restoreVm', vm: 'FILE', store: 'Disks' })
-        // DC1 takes 8.25 h, and then SQL 7.5 h, while FILE takes 5 h at 360 GB an hour.
+        // DC1 takes 8.25 h, and then SQL 7.5 h, while FILE takes 5 h at 335 GB an hour.
         .wait(16 * HOUR)
         .sees({ vm: 'SQL', available: true }, { vm: 'FILE', available: true });
       expect(['SQL', 'FILE'].map((vm) => vmIn(learner, vm).lastRestore!.workLostMs / HOUR)).toEqual([

@@ -1,7 +1,7 @@
 /** The columns of the Backups grid. */
 import { StatusBadge } from '../../ui/controls/status-badge.tsx';
 import type { GridColumn } from '../../ui/grid/grid-types.ts';
-import { hourlyText } from '../../view-models/disaster/store-text.ts';
+import { hourlyText } from '../../../simulation/domain/backup/stores.ts';
 import type { StoreRow } from './store-rows.ts';
 
 const stateText = ({ health, assumed }: StoreRow): string =>

@@ -10,7 +10,7 @@ import { PlainTable } from '../../ui/controls/plain-table.tsx';
 import { PropertyColumns, PropertyList } from '../../ui/controls/property-list.tsx';
 import { Tabs } from '../../ui/controls/tabs.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
-import { hourlyText } from '../../view-models/disaster/store-text.ts';
+import { hourlyText } from '../../../simulation/domain/backup/stores.ts';
 import { MINUTE } from '../../../simulation/domain/units.ts';
 import type { StoreRow } from './store-rows.ts';
 

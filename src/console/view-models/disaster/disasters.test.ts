@@ -101,7 +101,7 @@ describe('an attack on the wholesaler', () => {
     expect(tileOf(opened, 'FILE')).toMatchObject({ word: 'Restoring', store: 'store:2' });
     expect(tileOf(opened, 'MON')).toMatchObject({ word: 'Queued', isAway: true });
     expect(storeCaptionsOf(state.tables.stores.get('store:2')!, state)[0]).toBe(
-      'Restoring FILE at 72 GB an hour, 8 waiting',
+      'Restoring FILE at 67 GB an hour, 8 waiting',
     );
     expect(opened.overviewHeadline(film).sentence).toBe('4 d 14 h after the attack, 2 of 3 services work.');
     reach(film.to);
@@ -241,5 +241,23 @@ it.each([ATTACK, FIRE, ARRAY])(
       .flatMap(({ app, lastRestore }) => (appHoldsWork(app) ? lastRestore!.workLostMs : []));
     expect(Math.max(...lost)).toBeGreaterThan(HOUR);
     expect(risk).toContain(`This loses up to ${formatDuration(Math.max(...lost))} of work.`);
+  },
+);
+
+it.each(['RDS1', 'RDS2'])(
+  'given terminal servers that stand in for each other, when %s is restored first, then the service waited for it',
+  (first) => {
+    const opened = struck('wholesaler', ARRAY, [CLOUD]);
+    const { engine } = opened;
+    const idOf = (name: string) => Object.values(engine.world.vms).find((vm) => vm.name === name)!.id;
+    const names = ['DC1', 'SQL', 'ERP', first, first === 'RDS1' ? 'RDS2' : 'RDS1'];
+    const since = engine.world.now;
+    expect(engine.order('replaceHardware', { fault: 'fault:1' }).ok).toBe(true);
+    engine.runUntil(3 * DAY);
+    expect(engine.order('restoreMachines', { vms: names.map(idOf) }).ok).toBe(true);
+    engine.runUntil(6 * DAY);
+    expect(answer(engine, 'film', { since })!.ending!.returns).toContainEqual(
+      expect.objectContaining({ service: 'Order entry', lastFor: idOf(first) }),
+    );
   },
 );

@@ -6,7 +6,7 @@ import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { nameOfIn } from '../../store/name-of.ts';
 import { restoredVms } from '../headline/lost-work.ts';
 import { isAttack, lostMachinesIn, withoutCopyIn } from './current.ts';
-import { hourlyText } from './store-text.ts';
+import { hourlyText } from '../../../simulation/domain/backup/stores.ts';
 import type { Disaster } from '../../../simulation/domain/backup/disaster.ts';
 import { whose } from './survivors.ts';
 import { formatDuration } from '../../../lib/format/format.ts';

@@ -1,5 +1,5 @@
 /** The words for a backup store's settings and contents. */
-import { PROTECTION_LABELS, type BackupStore } from '../../../simulation/domain/backup/stores.ts';
+import { hourlyText, PROTECTION_LABELS, type BackupStore } from '../../../simulation/domain/backup/stores.ts';
 import { namesOf } from '../../../simulation/domain/diagnosis/wording.ts';
 import { HOUR } from '../../../simulation/domain/units.ts';
 import { formatCount, formatDuration, formatQuantity } from '../../../lib/format/format.ts';
@@ -13,9 +13,6 @@ export const placeText = ({ outside, site }: BackupStore, { sites }: Pick<Tables
 
 export const scheduleText = ({ everyHours, firstAt }: BackupStore): string =>
   everyHours === 24 ? `Daily at ${firstAt}` : `Every ${formatDuration(everyHours * HOUR)}`;
-
-/** A restore takes hours, so its rate is easier to judge by the hour than by the second. */
-export const hourlyText = (MBs: number): string => `${formatCount(Math.round(MBs * 3.6))} GB an hour`;
 
 const restoreTexts = (store: BackupStore, state: DatacenterState): string[] => {
   const queues = queuesAt(store.id, state);

@@ -1,7 +1,7 @@
 /** Turns a played recovery into the steps of a runbook, and finds the step with which each service is back. */
-import { formatCount } from '../../../lib/format/format.ts';
+import { hourlyText } from '../../../simulation/domain/backup/stores.ts';
 import type { MachineOutcome } from '../../../simulation/domain/backup/outcome.ts';
-import { HOUR, SECOND, type SimMs } from '../../../simulation/domain/units.ts';
+import type { SimMs } from '../../../simulation/domain/units.ts';
 import type { PlayedDisaster } from '../../../simulation/engine/answers/recovery/play-disaster.ts';
 import { neededBy } from '../../../simulation/engine/answers/recovery/rebuild-order.ts';
 import { eventsSince } from '../../../simulation/engine/kernel/history.ts';
@@ -56,9 +56,7 @@ const assumptionFor = (world: World, { kind, store }: Return): Assumption | null
   if (kind === 'install') return assumptionOf(world, 'installHours');
   if (kind !== 'restore' || store === null) return null;
   const { name, restoreMBs } = world.stores[store];
-  // In the GB of Setup's disks, so that a reader can check a time by dividing.
-  const gigabytes = (restoreMBs * 1e6 * (HOUR / SECOND)) / 2 ** 30;
-  return { label: `${name} restores without errors, at`, value: `${formatCount(gigabytes)} GB an hour` };
+  return { label: `${name} restores without errors, at`, value: hourlyText(restoreMBs) };
 };
 
 /** Machines that start together share a step. Restores follow each other, so their step ends with each service. */

@@ -1,4 +1,5 @@
 /** Backup stores: where the scheduled backups of a datacenter are kept, and how well they are protected (R-2100). */
+import { formatCount } from '../../../lib/format/format.ts';
 import type { ArrayId, SiteId, StoreId, VmId } from '../ids.ts';
 import type { SimMs } from '../units.ts';
 
@@ -43,6 +44,10 @@ export const DEFAULT_STORE: StoreSettings = {
   lastTested: null,
   assumed: false,
 };
+
+/** A restore takes hours, so its rate is told by the hour, in the GB of disks: a reader can check a time by dividing. */
+export const hourlyText = (MBs: number): string =>
+  `${formatCount(Math.round((MBs * 1e6 * 3_600) / 2 ** 30))} GB an hour`;
 
 /** A period in which no point is added or removed. `to` is null while it lasts. */
 export type BackupPause = { from: SimMs; to: SimMs | null };

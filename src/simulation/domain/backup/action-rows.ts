@@ -73,6 +73,7 @@ export const BACKUP_ACTIONS = {
       store: id('store', {
         optional: true,
         title: 'Backup store',
+        empty: 'Automatic',
         description: 'Restores a scheduled point of this store instead of a manual backup',
       }),
       pointAt: whole([-MAX_TIME_MS, MAX_TIME_MS], {

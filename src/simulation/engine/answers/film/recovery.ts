@@ -107,7 +107,7 @@ const untilLastReturn = (world: World, incident: FoundIncident): FoundIncident |
 const lastMachineOf = (wait: Disruption, outageBehind: ReturnType<typeof outagesBehindIn>): VmId | null => {
   const { cause, together = [] } = wait.interval!;
   const outages = [cause, ...together].flatMap(
-    (one) => outageBehind({ ...wait, interval: { ...wait.interval!, cause: one } }) ?? [],
+    (one) => outageBehind({ ...wait, outage: undefined, interval: { ...wait.interval!, cause: one } }) ?? [],
   );
   const ended = outages.filter(({ to }) => to !== null && to <= wait.to);
   return ended.toSorted((a, b) => a.to! - b.to!).at(-1)?.vm ?? null;

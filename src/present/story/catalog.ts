@@ -254,10 +254,7 @@ export const STORIES: readonly (StoryCard & { id: string; sketch: Sketch[] })[] 
     takes: '5 minutes',
     audience: 'Directors who have been told that there is a backup',
     shows: 'How ransomware takes the copies, too, and what one purchase changes',
-    sketch: [
-      { hosts: 4, storage: 'sites', part: 'locked' },
-      { hosts: 4, storage: 'sites', part: 'locked' },
-    ],
+    sketch: [{ hosts: 4, storage: 'sites', part: 'locked' }],
   },
   {
     id: 'the-same-jobs-on-hyper-v',

@@ -76,7 +76,7 @@ const designOf = ({ hosts: all, clusters, arrays, orders }: Scenario, names: rea
   return { ...sketchOf({ hosts, hasPool: arrays.some(({ pool }) => pool), faults }), ...(work && { work }) };
 };
 
-/** Returns the first two designs that a story compares, or its only one. */
+/** Returns the first two designs that a story compares, or one if they look the same. */
 export const sketchesOf = ({ beats }: PlayedStory): Sketch[] => {
   const hasVotes = beats.some(({ camera }) => camera.detail === 'votes');
   const scenarios = [...new Set(beats.map(({ scenario }) => scenario))];
@@ -89,5 +89,6 @@ export const sketchesOf = ({ beats }: PlayedStory): Sketch[] => {
         : [everything];
     return parts.map((names) => designOf(scenario, names));
   });
-  return designs.slice(0, 2).map((design) => (hasVotes ? { ...design, hasVotes } : design));
+  const distinct = new Map(designs.slice(0, 2).map((design) => [JSON.stringify(design), design]));
+  return Array.from(distinct.values(), (design) => (hasVotes ? { ...design, hasVotes } : design));
 };

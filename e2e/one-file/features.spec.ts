@@ -5,6 +5,7 @@ import { openCard, openDrill, takeTicket } from '../drills.ts';
 import { importWeak } from '../inventories.ts';
 import { openFile, type OpenedFile } from '../one-file.ts';
 import { choosePreset } from '../plan.ts';
+import { openReport } from '../report.ts';
 import { Stage } from '../stage.ts';
 
 const test = base.extend<{ file: OpenedFile }>({
@@ -114,6 +115,16 @@ test('given a drill, when it is solved, then it is passed', async ({ file: { pag
   await lab.setSpeed('max');
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(debriefOf(page)).toContainText('100 of 100 Passed');
+});
+
+test('given an incident, then its report does not tell where the file lies', async ({
+  file: { lab, page },
+}) => {
+  await page.getByRole('button', { name: /^Cut the power/ }).click();
+  await lab.advance(300_000);
+  const report = await openReport(lab);
+  await expect(report).toContainText('A link would open on one computer only.');
+  expect(await report.innerHTML()).not.toContain('file:');
 });
 
 test('given a talk, then it plays in a second window, with its styles', async ({ file: { page } }) => {

@@ -31,7 +31,11 @@ export type ReportText = { period: string; headline: string; status: Value[]; fi
 
 export const LOSS_NOT_KNOWN = 'Not known';
 export const LINK_LABEL = 'Replay this incident in Failover Lab';
-export const NO_LINK: Record<NoLink['because'], string> = {
+/** `on-disk`: the link would be the path of the one file, which often has its user's name. */
+export type NoReportLink = NoLink | { because: 'on-disk' };
+
+export const NO_LINK: Record<NoReportLink['because'], string> = {
+  'on-disk': 'A link would open on one computer only. To share this history, choose File, Save.',
   'too-large': 'This history is too large for a link. To share it, choose File, Save.',
   'not-repeatable': 'A link might not replay this history as it happened. To share it, choose File, Save.',
 };

@@ -15,7 +15,7 @@ import type { DatacenterStore } from '../../../store/datacenter-store.ts';
 import { useStore } from '../../../store/hooks.tsx';
 import { useCauseProof } from '../../../store/compare/use-cause-proof.ts';
 import { useWhatIf, type StartWhatIf } from '../../../store/compare/use-what-if.ts';
-import { reportText, type ReportText } from './text.ts';
+import { reportText, type NoReportLink, type ReportText } from './text.ts';
 
 type NeutralLink = { link: string | NoLink; names: Replacement[]; warning: string | undefined };
 
@@ -25,7 +25,7 @@ export type IncidentPage = {
   present: PresentStatus;
   text: ReportText;
   replay: ReportPeriod;
-  link: string | NoLink | null;
+  link: string | NoReportLink | null;
 };
 
 export type ReportTools = {
@@ -36,6 +36,11 @@ export type ReportTools = {
   linkTo: (period: ReportPeriod) => Promise<string | NoLink>;
   /** The same link with neutral names. */
   neutralLinkTo: (period: ReportPeriod) => Promise<NeutralLink>;
+};
+
+const withheldLinkOf = ({ isFaithful }: Report): NoReportLink | null => {
+  if (location.protocol === 'file:') return { because: 'on-disk' };
+  return isFaithful ? null : { because: 'not-repeatable' };
 };
 
 export const useReport = (isWanted: boolean, { start, presentOf, linkTo }: ReportTools) => {
@@ -59,7 +64,7 @@ export const useReport = (isWanted: boolean, { start, presentOf, linkTo }: Repor
       present,
       text: reportText(report, present, { cost, impact }),
       replay,
-      link: report.isFaithful ? await linkTo(replay) : { because: 'not-repeatable' },
+      link: withheldLinkOf(report) ?? (await linkTo(replay)),
     };
     return { page, asked: { history, names } };
   });

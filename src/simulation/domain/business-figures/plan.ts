@@ -302,7 +302,7 @@ export const platformCostsOf = ({ pools, outside }: Design, money: Money): CostP
 
 /** Builds the comparison. The open design must be first in `played`. */
 export const costPlanOf = (played: readonly PlayedDesign[], company: Company): CostPlan => {
-  const [{ money, exposuresOf, all, ...known }, [{ design: open }]] = [company, played];
+  const [{ money, exposuresOf, all, directory: _, ...known }, [{ design: open }]] = [company, played];
   const compared = {
     years: money.termYears,
     designs: played.map((one) => costed(one, company)),

@@ -228,7 +228,7 @@ const oneFile = async ({ tab, folder }: { tab: Tab; folder: string }) => {
 
   await tab.run(() => void setTimeout(() => (location.hash = '#page/manual/?view=Risks')));
   // Between two pages, there is none to ask.
-  await expect.poll(() => tab.run(() => document.title).catch(() => '')).toMatch(/^Weak points/);
+  await expect.poll(() => tab.run(() => document.title).catch(() => '')).toMatch(/^Risks/);
   await tab.click('input[type=search]');
   await tab.type(`R-104${KEYS.enter}`);
   await tab.expectText('.manual-place').toContain('R-104');

@@ -226,7 +226,7 @@ test('given each known failure of loading, when the network recovers, then the c
     await lab.openDatacenter('Two nodes on a shared SAS array');
     const manual = await context.newPage();
     await manual.goto(`${network.url}manual/?view=Overview`);
-    await expect(manual.getByRole('heading', { level: 1 })).toHaveText('The Overview');
+    await expect(manual.getByRole('heading', { level: 1 })).toHaveText('Overview');
     await manual.getByRole('searchbox').fill('quorum');
     await manual.getByRole('search').getByRole('link').first().waitFor();
     await manual.close();

@@ -148,11 +148,11 @@ test('given the help of a view, then its page opens, and has links, a history an
   await page.getByRole('link', { name: 'Manual' }).click();
   const manual = await opened;
   const title = manual.getByRole('heading', { level: 1 });
-  await expect(title).toHaveText('New virtual machines and the library');
+  await expect(title).toHaveText('Virtual Machines');
   await manual.getByRole('navigation').getByRole('link', { name: 'Building a cluster' }).click();
   await expect(title).toHaveText('Building a cluster');
   await manual.goBack();
-  await expect(title).toHaveText('New virtual machines and the library');
+  await expect(title).toHaveText('Virtual Machines');
   await page.close();
   await manual.getByRole('link', { name: 'Open the console' }).click();
   await expect(manual.getByRole('timer')).toBeVisible();

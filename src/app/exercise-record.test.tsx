@@ -106,7 +106,7 @@ it('given a hand-in with neutral names, when the real drill follows, then the le
 
   const neutral = writeHandIn({ learner: 'Cleo', savedAt: '2026-03-02T10:00:00Z', items }, true).file;
   expect(JSON.stringify(neutral)).not.toContain('Server room');
-  expect((await judged(neutral)).verdict).toBe('notReady');
+  expect((await judged(neutral)).verdict).toBe('unjudged');
   const {
     verdict,
     items: [item],

@@ -76,10 +76,7 @@ export const STORIES: readonly (StoryCard & { id: string; sketch: Sketch[] })[] 
     takes: '3 minutes',
     audience: 'Administrators, and everyone who has seen "Half of the servers"',
     shows: 'Why healthy servers turn off their virtual machines, and what a small disk changes',
-    sketch: [
-      { hosts: 4, part: 'split', hasVotes: true },
-      { hosts: 4, part: 'split', hasVotes: true },
-    ],
+    sketch: [{ hosts: 4, part: 'split', hasVotes: true }],
   },
   {
     id: 'quick-migration',
@@ -103,10 +100,7 @@ export const STORIES: readonly (StoryCard & { id: string; sketch: Sketch[] })[] 
     takes: '90 seconds',
     audience: 'Administrators who like their desktop',
     shows: 'The same failure with two kinds of installation',
-    sketch: [
-      { hosts: 2, part: 'host' },
-      { hosts: 2, part: 'host' },
-    ],
+    sketch: [{ hosts: 2, part: 'host' }],
   },
   {
     id: 'one-lun-or-many',
@@ -114,10 +108,7 @@ export const STORIES: readonly (StoryCard & { id: string; sketch: Sketch[] })[] 
     takes: '2 minutes',
     audience: 'Administrators and storage teams',
     shows: 'Why each virtual machine should have its own LUN',
-    sketch: [
-      { hosts: 2, work: 'move' },
-      { hosts: 2, work: 'move' },
-    ],
+    sketch: [{ hosts: 2, work: 'move' }],
   },
   {
     id: 'host-and-guest-clustering',
@@ -152,10 +143,7 @@ export const STORIES: readonly (StoryCard & { id: string; sketch: Sketch[] })[] 
     takes: '2 minutes',
     audience: 'Anyone wondering whether to wait for R2, or what other products can do',
     shows: 'The same move and the same failure on two generations of Windows Server',
-    sketch: [
-      { hosts: 3, part: 'host', work: 'move' },
-      { hosts: 3, part: 'host', work: 'move' },
-    ],
+    sketch: [{ hosts: 3, part: 'host', work: 'move' }],
   },
   {
     id: 'vmware-beside-hyper-v',
@@ -163,10 +151,7 @@ export const STORIES: readonly (StoryCard & { id: string; sketch: Sketch[] })[] 
     takes: '4 minutes',
     audience: 'Anyone who already has VMware',
     shows: 'Where the two products of 2008 differ, and what has changed by 2025',
-    sketch: [
-      { hosts: 2, part: 'host', work: 'move' },
-      { hosts: 2, part: 'host', work: 'move' },
-    ],
+    sketch: [{ hosts: 2, part: 'host', work: 'move' }],
   },
   {
     id: 'a-host-dies',

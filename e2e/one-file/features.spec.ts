@@ -121,7 +121,10 @@ test('given an incident, then its report does not tell where the file lies', asy
   file: { lab, page },
 }) => {
   await page.getByRole('button', { name: /^Cut the power/ }).click();
-  await page.getByText(/^Everyone works again after/).first().waitFor();
+  await page
+    .getByText(/^Everyone works again after/)
+    .first()
+    .waitFor();
   const report = await openReport(lab);
   await expect(report).toContainText('A link would open on one computer only.');
   expect(await report.innerHTML()).not.toContain('file:');

@@ -59,7 +59,7 @@ const MAX_INSTANTS = 20_000;
 const SERVICE_STEP_MS = 5 * SECOND;
 
 /** How long a scene may last after its last action. */
-const LIMITS = { usual: { ms: DAY, text: 'a day' }, afterDisaster: { ms: 30 * DAY, text: '30 days' } };
+const LIMITS = { default: { ms: DAY, text: 'a day' }, afterDisaster: { ms: 30 * DAY, text: '30 days' } };
 
 /** Plays a scene to its end and calls `onInstant` after every instant. Returns false after reporting why it has no end. */
 export const advanceScene = (
@@ -89,7 +89,7 @@ export const advanceScene = (
     // No event signals that a service has recovered, so poll.
     const soon = left?.every((one) => 'service' in one) ? engine.world.now + SERVICE_STEP_MS : Infinity;
     const next = Math.min(player.nextAt() ?? Infinity, soon);
-    const limit = Object.keys(engine.world.disasters).length > 0 ? LIMITS.afterDisaster : LIMITS.usual;
+    const limit = Object.keys(engine.world.disasters).length > 0 ? LIMITS.afterDisaster : LIMITS.default;
     if (next > lastActionAt + limit.ms) {
       report(
         ['until'],

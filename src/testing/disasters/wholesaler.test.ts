@@ -64,8 +64,8 @@ const TABLE: [failure: string, keyof typeof DATACENTERS, Cell[]][] = [
 /** For boots, and for users to connect again. */
 const TOLERANCE_MS = 10 * MINUTE;
 
-const within = (least: number, most: number) =>
-  expect.toSatisfy((ms: number | null) => ms !== null && ms >= least && ms <= most, `${least} to ${most}`);
+const within = (min: number, max: number) =>
+  expect.toSatisfy((ms: number | null) => ms !== null && ms >= min && ms <= max, `${min} to ${max}`);
 
 const expected = (cell: Cell) =>
   cell === null

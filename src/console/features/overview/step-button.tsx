@@ -16,13 +16,13 @@ type WayButtonProps = { way: Way; isOutdated: boolean; isQuiet?: boolean; childr
 export function WayButton({ way: { label, does, isMain }, isOutdated, isQuiet, children }: WayButtonProps) {
   const [showsSteps, setShowsSteps] = useState(false);
   const readOnly = useReadOnly();
-  const { mutate: carryOut, isPending } = usePlanMutation('carryOutPlan');
+  const { mutate: runPlan, isPending } = usePlanMutation('carryOutPlan');
   const isReturn = typeof does === 'string';
   const take = () => {
     if (!isReturn) return requestForm(does);
     if (does === 'showSteps') return setShowsSteps(true);
     focusSentence();
-    carryOut({ body: { mayRiskData: false, untilNormal: true } });
+    runPlan({ body: { mayRiskData: false, untilNormal: true } });
   };
   return (
     <>

@@ -72,7 +72,7 @@ const LONG_RESTORES_MS = 4 * HOUR;
 const ofRestores = ({ at }: Disaster, state: DatacenterState): DisasterLesson[] => {
   const { tables } = state;
   const ends = restoredVms(state).flatMap(({ lastRestore: it }) => (it && it.at >= at ? it.at : []));
-  if (ends.reduce((most, end) => Math.max(most, Math.abs(end - ends[0])), 0) < LONG_RESTORES_MS) return [];
+  if (ends.reduce((max, end) => Math.max(max, Math.abs(end - ends[0])), 0) < LONG_RESTORES_MS) return [];
   const id = [...tables.jobs.values()].find((it) => it.kind === 'restoreMachines' && it.startedAt >= at)
     ?.queue?.store;
   const store = id && tables.stores.get(id);

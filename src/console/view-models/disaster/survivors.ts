@@ -46,7 +46,7 @@ const FATES: Record<CopyFate['fate'], (was: string) => string> = {
 const lostByFailover = (vms: readonly VmId[], { at }: Disaster, { events }: DatacenterState): number =>
   events
     .filter((it) => it.kind === 'replicaFailedOver' && it.at >= at && vms.includes(it.ids.vm!))
-    .reduce((most, { data }) => Math.max(most, Number(data?.workLostMs ?? 0)), 0);
+    .reduce((max, { data }) => Math.max(max, Number(data?.workLostMs ?? 0)), 0);
 
 const rowOf = (
   { kind, store: id, fate, vms: all }: CopyFate,

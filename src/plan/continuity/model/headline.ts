@@ -84,12 +84,12 @@ const missesText = (table: Continuity): string | null => {
   const count = cells.filter(isMiss).length;
   if (count === 0) return null;
   const verb = count === 1 ? 'misses its target or has' : 'miss their target or have';
-  const fact = cells.some(lacksCopy)
+  const predicate = cells.some(lacksCopy)
     ? `${verb} no copy`
     : count === 1
       ? 'misses its target'
       : 'miss their target';
-  const missed = `${count} of ${cells.length} results ${fact}.`;
+  const missed = `${count} of ${cells.length} results ${predicate}.`;
   const [first] = table.purchases;
   if (!first) return missed;
   const { effect, gain } = gainOf(first.changes[0]);

@@ -36,11 +36,11 @@ it('given a purchase that makes other results worse, then it names each kind of 
     before: { ...cell(before), service },
     after: { ...cell(after), service },
   });
-  const told = change('Shop', [10 * DAY, 2 * DAY], [11 * DAY, DAY]);
-  expect(drawbacksOf([told, change('Mail', [DAY, DAY], [HOUR, DAY])])).toEqual([]);
+  const shop = change('Shop', [10 * DAY, 2 * DAY], [11 * DAY, DAY]);
+  expect(drawbacksOf([shop, change('Mail', [DAY, DAY], [HOUR, DAY])])).toEqual([]);
   expect(
     drawbacksOf([
-      told,
+      shop,
       change('Mail', [5 * HOUR, DAY], [7 * HOUR, DAY]),
       change('Files', [5 * HOUR, HOUR], [8 * HOUR, 5 * HOUR]),
     ]),

@@ -194,7 +194,7 @@ export const arrayBoxesOf = (panel: PlacedPanel): ArrayBox[] => {
   });
 };
 
-/** The distance between two paths, and from a label: as usual, and where room is short. */
+/** The distance between two paths, and from a label: the default, and where space is short. */
 const PATH_GAPS = [1.6, 0.8];
 
 /**
@@ -207,19 +207,19 @@ const pathWires = (paths: PathsPart, panel: PlacedPanel, chips: readonly Box[]):
   const [count, lane] = [Math.min(MAX_PATHS, paths.of), hostLaneOf(panel, paths.host)];
   const routesAt = ({ x, gap }: { x: number; gap: number }, y = bottomOf(lane)) =>
     Array.from({ length: count }, (_, i) => wayDown(cell, y, x + gap * i));
-  const usual = { x: box.x + Math.min(5, box.w / 6), gap: PATH_GAPS[0] };
-  const coverOf = (place: typeof usual) =>
+  const preferred = { x: box.x + Math.min(5, box.w / 6), gap: PATH_GAPS[0] };
+  const coverOf = (place: typeof preferred) =>
     chips.find((chip) => routesAt(place).some((route) => passes(route, chip, 0.6)));
   const aside = PATH_GAPS.flatMap((gap) =>
     chips
       .flatMap((chip) => [chip.x - gap * count, rightOf(chip) + gap])
       .filter((x) => x >= box.x + 0.6 && x + gap * (count - 1) <= rightOf(box) - 0.6)
-      .toSorted((a, b) => Math.abs(a - usual.x) - Math.abs(b - usual.x))
+      .toSorted((a, b) => Math.abs(a - preferred.x) - Math.abs(b - preferred.x))
       .map((x) => ({ x, gap })),
   );
-  const free = [usual, ...aside].find((place) => !coverOf(place));
-  const cover = free ? undefined : coverOf(usual);
-  return routesAt(free ?? usual, cover?.y).flatMap((points, i): Wire[] => {
+  const free = [preferred, ...aside].find((place) => !coverOf(place));
+  const cover = free ? undefined : coverOf(preferred);
+  return routesAt(free ?? preferred, cover?.y).flatMap((points, i): Wire[] => {
     const isLost = paths.up === 0 || (paths.up < paths.of && i === count - 1);
     if (isLost) return [{ ...wireOf(points, paths), tone: 'error', form: 'broken' }];
     return cover ? [] : [{ ...wireOf(points, paths), tone: 'ok', form: 'cable' }];

@@ -58,7 +58,7 @@ export const restoreMachines: CommandRule<'restoreMachines'> = (ctx, { vms }) =>
   return { ok: true, value: { job } };
 };
 
-export const installAnew: CommandRule<'installAnew'> = (ctx, { vms }) => {
+export const reinstall: CommandRule<'installAnew'> = (ctx, { vms }) => {
   const { world } = ctx;
   const refusal = checkAll(world, vms, (vm) =>
     holdsWork(world, world.vms[vm]) ? refuse('machine-holds-work', 'vms', { vm: world.vms[vm].name }) : null,

@@ -3,7 +3,7 @@ import type { Rule, Rules } from '../../kernel/context.ts';
 import { attackNoticed, containAttack, endContainment } from './contain.ts';
 import { endAttack, recoverDirectory } from './directory.ts';
 import { dispatch, followHardware } from './dispatch.ts';
-import { installAnew, restoreMachines } from './orders.ts';
+import { reinstall, restoreMachines } from './orders.ts';
 import { requestDispatch } from './queues.ts';
 import { continueRebuild, noteAvailable } from './rebuild-end.ts';
 import { endReplacement, replaceHardware } from './replace.ts';
@@ -34,5 +34,5 @@ export const recoveryActions = {
   containAttack,
   recoverDirectory,
   restoreMachines,
-  installAnew,
+  installAnew: reinstall,
 };

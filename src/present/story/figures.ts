@@ -13,6 +13,7 @@ import { basisOf } from '../../simulation/domain/business-figures/figures.ts';
 import { grouped } from '../../simulation/domain/text/ranges.ts';
 import type { Vm } from '../../simulation/domain/records/virtual-machines.ts';
 import type { StoryFigure } from '../../simulation/domain/replay/story.ts';
+import { spanText } from '../../simulation/domain/targets/time-text.ts';
 import { DAY, HOUR, MINUTE, SECOND, type SimMs } from '../../simulation/domain/units.ts';
 import { isServing } from '../../simulation/domain/machines/vm-status.ts';
 import type { World } from '../../simulation/engine/kernel/world.ts';
@@ -37,10 +38,7 @@ export type Scope = Take & { world: World; of: string | null; vms: Vm[]; service
 /** Rounds a time as a speaker would: to seconds, then to minutes, from three days on to hours, and from a week on to days. */
 export const spokenTime = (amount: SimMs): Measured => {
   if (amount >= 7 * DAY) return { amount, value: `${Math.round(amount / DAY)} days` };
-  if (amount >= 3 * DAY) {
-    const hours = Math.round(amount / HOUR);
-    return { amount, value: `${Math.floor(hours / 24)} days${hours % 24 > 0 ? ` ${hours % 24} h` : ''}` };
-  }
+  if (amount >= 3 * DAY) return { amount, value: spanText(amount) };
   const step = amount < SECOND ? 100 : amount < HOUR ? SECOND : MINUTE;
   const ms = Math.round(amount / step) * step;
   const parts = {

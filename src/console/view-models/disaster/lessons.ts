@@ -10,6 +10,7 @@ import { hourlyText } from '../../../simulation/domain/backup/stores.ts';
 import type { Disaster } from '../../../simulation/domain/backup/disaster.ts';
 import { whose } from './survivors.ts';
 import { formatDuration } from '../../../lib/format/format.ts';
+import { maxOf } from '../../../lib/format/numbers.ts';
 import { HOUR } from '../../../simulation/domain/units.ts';
 
 /** `store` is the backup store that the lesson proposes. */
@@ -72,7 +73,7 @@ const LONG_RESTORES_MS = 4 * HOUR;
 const ofRestores = ({ at }: Disaster, state: DatacenterState): DisasterLesson[] => {
   const { tables } = state;
   const ends = restoredVms(state).flatMap(({ lastRestore: it }) => (it && it.at >= at ? it.at : []));
-  if (ends.reduce((max, end) => Math.max(max, Math.abs(end - ends[0])), 0) < LONG_RESTORES_MS) return [];
+  if (maxOf(ends, (end) => Math.abs(end - ends[0])) < LONG_RESTORES_MS) return [];
   const id = [...tables.jobs.values()].find((it) => it.kind === 'restoreMachines' && it.startedAt >= at)
     ?.queue?.store;
   const store = id && tables.stores.get(id);

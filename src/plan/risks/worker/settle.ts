@@ -1,7 +1,6 @@
 /** Detects when a datacenter has settled: before a case, and after its failure. */
-import type { Vm } from '../../../simulation/domain/records/virtual-machines.ts';
 import { HOUR, MINUTE, SECOND, type SimMs } from '../../../simulation/domain/units.ts';
-import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
+import { isServing, isStarting } from '../../../simulation/domain/machines/vm-status.ts';
 import { pending } from '../../../simulation/engine/kernel/queue.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { clamp } from '../../../lib/format/numbers.ts';
@@ -60,12 +59,6 @@ const LONGEST_MS = 30 * HOUR;
  * nodes, twice.
  */
 const maxWork = ({ nextId }: World): number => 1_000_000 + 2_000 * (nextId.vm ?? 0);
-
-const isStarting = ({ phase }: Vm): boolean =>
-  phase.kind === 'starting' ||
-  phase.kind === 'restoring' ||
-  (phase.kind === 'running' &&
-    (phase.guest.kind === 'booting' || phase.guest.kind === 'applicationStarting'));
 
 const timersEndAt = ({ queue }: World): SimMs =>
   pending(queue).reduce((latest, { rule, at }) => (LONG_TIMERS.has(rule) ? Math.max(latest, at) : latest), 0);

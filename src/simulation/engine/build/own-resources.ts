@@ -3,6 +3,7 @@ import { policiesSet, type ScenarioResource } from '../../domain/clusters/polici
 import type { ResourceId } from '../../domain/ids.ts';
 import type { Group, Resource } from '../../domain/records/groups.ts';
 import type { Scenario } from '../../domain/scenario.ts';
+import { withNeeded } from '../cluster/resources/resource.ts';
 import type { World } from '../kernel/world.ts';
 import { requireByName, type IdsByName } from './names.ts';
 
@@ -20,11 +21,6 @@ const configure = (
   resource!.policies = policiesSet(settings.policies);
   resource!.possibleOwners = settings.possibleOwners.length > 0 ? owners : null;
 };
-
-const withProviders = (world: World, id: ResourceId): ResourceId[] => [
-  id,
-  ...world.resources[id].dependsOn.flatMap((it) => withProviders(world, it)),
-];
 
 const takeOffline = (world: World, resource: Resource): void => {
   resource.state = 'Offline';
@@ -46,12 +42,12 @@ const settleOwner = (world: World, { resources, owner, cluster }: Group): void =
     const { type, vm } = world.resources[id];
     return type === 'Virtual Machine' && world.vms[vm!].phase.kind !== 'off';
   });
-  for (const id of inUse.flatMap((it) => withProviders(world, it)).filter(excludes)) {
+  for (const id of inUse.flatMap((it) => withNeeded(world, it)).filter(excludes)) {
     const owners = [owner, ...world.resources[id].possibleOwners!];
     world.resources[id].possibleOwners = world.clusters[cluster].nodes.filter((it) => owners.includes(it));
   }
   for (const id of resources)
-    if (withProviders(world, id).some(excludes)) takeOffline(world, world.resources[id]);
+    if (withNeeded(world, id).some(excludes)) takeOffline(world, world.resources[id]);
 };
 
 export const configureResources = (world: World, { vms, arrays }: Scenario, names: IdsByName): void => {

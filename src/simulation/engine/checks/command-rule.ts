@@ -1,6 +1,6 @@
 /** Building blocks of actions: running checks in sequence, refusing, and accepting with a new job. */
 import { jobLabel, type JobKind } from '../../domain/actions/job-labels.ts';
-import { type ClusterId, type HostId, type Ids } from '../../domain/ids.ts';
+import type { ClusterId, HostId, Ids } from '../../domain/ids.ts';
 import type { Refusal, RefusalCode } from '../../domain/refusals.ts';
 import { lunOfVolume } from '../../domain/storage/lun-sharing.ts';
 import type { Args, CommandName, Reply } from '../../protocol/commands.ts';

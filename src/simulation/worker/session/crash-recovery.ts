@@ -1,7 +1,7 @@
 /** Stops the simulation after an internal error, and returns to the last sound state before it. */
 import { messageOf } from '../../../lib/message-of.ts';
 import { continueWith } from './adopt.ts';
-import { type FailedAction, type SessionContext } from './context.ts';
+import type { FailedAction, SessionContext } from './context.ts';
 import { crashOf, nextIndex } from './datacenter.ts';
 
 /**

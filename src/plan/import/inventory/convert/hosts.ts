@@ -11,7 +11,7 @@ import { withoutDomain } from '../forms/merge/names.ts';
 import type { InventoryHost } from '../inventory.ts';
 import type { InventoryGroup } from './groups.ts';
 import { limiter, type ConvertedMachine } from './machines.ts';
-import { type ConversionNotes } from './notes.ts';
+import type { ConversionNotes } from './notes.ts';
 import type { ConvertedHost, PlacementRules } from './placement.ts';
 import { countForProposal, largestHostGB, sizeForHosts, sizeForProposal } from './sizing.ts';
 

@@ -4,7 +4,7 @@ import { sumOf, maxOf } from '../../../../lib/format/numbers.ts';
 import type { InventoryHost, InventoryMachine } from '../inventory.ts';
 import type { InventoryGroup } from './groups.ts';
 import { logicalProcessorsOf } from './hosts.ts';
-import { type ConversionNotes } from './notes.ts';
+import type { ConversionNotes } from './notes.ts';
 
 /** Our assumption: two measurements of the same host differ by up to this many percentage points. */
 const TOLERANCE_PERCENT = 5;

@@ -13,7 +13,7 @@ import { LIMITS } from '../../../../simulation/scenario/limits.ts';
 import type { InventoryReplica } from '../inventory.ts';
 import { newInventoryGroup } from './groups.ts';
 import type { ConversionContext, ConvertedMachine } from './machines.ts';
-import { type ConversionNotes } from './notes.ts';
+import type { ConversionNotes } from './notes.ts';
 import { aboutOf, type DatacenterPart } from './parts.ts';
 import type { ConvertedHost, PlacedMachine } from './placement.ts';
 import type { Storage } from './storage.ts';

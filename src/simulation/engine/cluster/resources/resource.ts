@@ -30,6 +30,12 @@ export const paced = ({ pace }: ReadWorld['groups'][string], ms: number): number
 export const isWitness = (world: ReadWorld, id: ResourceId): boolean =>
   world.clusters[world.groups[world.resources[id].group].cluster].witness === id;
 
+/** Returns a resource and all its dependencies, but not the other virtual machines of its group. */
+export const withNeeded = (world: ReadWorld, id: ResourceId): ResourceId[] => [
+  id,
+  ...world.resources[id].dependsOn.flatMap((other) => withNeeded(world, other)),
+];
+
 type GroupAsRead = ReadWorld['groups'][string];
 type ResourceAsRead = ReadWorld['resources'][string];
 

@@ -19,10 +19,10 @@ import {
 import { beginMigration } from '../../hyperv/quick-migration.ts';
 import { checkpointNamed } from '../../hyperv/vm-files.ts';
 import { startSave } from '../../hyperv/saved-state.ts';
+import { withNeeded } from '../../cluster/resources/resource.ts';
 import { setWanted } from '../../cluster/resources/wanted.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { checkSpaceToResume } from '../../checks/storage-checks.ts';
-import { withNeeded } from '../moving/ending.ts';
 import { placeToStart } from '../vmware/hosts.ts';
 import { checkCreate, checkDelete, checkCheckpointRestore } from '../../checks/checkpoint-checks.ts';
 import { checkLive } from '../../checks/live-checks.ts';

@@ -1,11 +1,11 @@
 /** How a move ends: the virtual machine runs again if it did before, at the target or else at its source. */
-import type { CauseId, ResourceId, VmId } from '../../../domain/ids.ts';
+import type { CauseId, VmId } from '../../../domain/ids.ts';
 import { listed } from '../../../domain/text/listed.ts';
 import { isActive } from '../../../domain/machines/vm-status.ts';
 import type { VmMove } from '../../../domain/machines/vm-move.ts';
 import { retryNow } from '../../cluster/resources/failure.ts';
 import { presentLun } from '../../cluster/storage/presentation.ts';
-import { isActiveNode } from '../../cluster/resources/resource.ts';
+import { isActiveNode, withNeeded } from '../../cluster/resources/resource.ts';
 import { setWanted } from '../../cluster/resources/wanted.ts';
 import { powerUp } from '../../hyperv/boot.ts';
 import { startFailure } from '../../hyperv/start-checks.ts';
@@ -20,12 +20,6 @@ import { endJob } from '../../vmm/job.ts';
 import { releaseSpace } from './files.ts';
 import { wakeQueued } from './live.ts';
 import type { Machine } from './route.ts';
-
-/** Returns a resource and all its dependencies, but not the other virtual machines of its group. */
-export const withNeeded = (world: ReadWorld, id: ResourceId): ResourceId[] => [
-  id,
-  ...world.resources[id].dependsOn.flatMap((other) => withNeeded(world, other)),
-];
 
 /** Starts or restores the virtual machine where it is. If its group is busy, the cluster does so afterward. */
 export const resumeAfterMove = (ctx: Ctx, id: VmId, cause: CauseId): void => {

@@ -17,8 +17,7 @@ import {
 import { Talk } from '../talk.ts';
 import { INSTANTS, SCREENS } from '../testing/stage-table.ts';
 import { drawingOf, type Drawing } from './drawing.ts';
-import { around, BAY_WIDTH, fromPixels, PIXEL, toPixels } from './geometry.ts';
-import { passes } from './names.ts';
+import { around, BAY_WIDTH, fromPixels, passes, PIXEL, toPixels } from './geometry.ts';
 
 /** `holds` has the ids of a thing and of all that it contains. */
 type Thing = { name: string; box: Box; holds: string[] };

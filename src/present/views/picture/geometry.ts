@@ -3,6 +3,7 @@ import { sum } from '../../../lib/format/numbers.ts';
 import { BAY } from '../../../console/view-models/layout/structure.ts';
 import {
   bottomOf,
+  overlaps,
   rightOf,
   type Box,
   type MeasureText,
@@ -39,6 +40,18 @@ export const around = (boxes: readonly Box[], margin = 0): Box => {
     h: Math.max(...boxes.map(bottomOf)) + margin - y,
   };
 };
+
+/** Whether a right-angled line comes within `clearance` of a box. */
+export const passes = (points: readonly Point[], box: Box, clearance = 0.1): boolean =>
+  points.slice(1).some((to, i) =>
+    overlaps(
+      around(
+        [points[i], to].map((point) => ({ ...point, w: 0, h: 0 })),
+        clearance,
+      ),
+      box,
+    ),
+  );
 
 const letterWidth = (letter: string): number => {
   if (/[ijlI .,:]/.test(letter)) return 0.75;

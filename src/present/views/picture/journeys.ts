@@ -8,10 +8,10 @@ import { isRestore } from '../../../simulation/domain/backup/backup.ts';
 import type { HostId } from '../../../simulation/domain/ids.ts';
 import { bottomOf, centerOf, type Point } from '../../../console/view-models/layout/geometry.ts';
 import { LINE, wayDown } from './floor-plan.ts';
-import { textWidth } from './geometry.ts';
+import { passes, textWidth } from './geometry.ts';
 import type { StageMachine } from './machines.ts';
 import type { StageLabel, StageMarks, Wire } from './marks.ts';
-import { arrayNameBoxOf, passes } from './names.ts';
+import { arrayNameBoxOf } from './names.ts';
 import { cellOf, diedInPlace, hostLaneOf, lastMoveOf, movesOfMachine, type PlacedPanel } from './panel.ts';
 import type { ArrayBox } from './storage.ts';
 

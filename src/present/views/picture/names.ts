@@ -1,6 +1,6 @@
 /** The boxes of the names that stand free in a panel, which wires go around. */
-import { overlaps, rightOf, type Box, type Point } from '../../../console/view-models/layout/geometry.ts';
-import { around, BAY_WIDTH, SHAPE, textWidth } from './geometry.ts';
+import { rightOf, type Box } from '../../../console/view-models/layout/geometry.ts';
+import { BAY_WIDTH, SHAPE, textWidth } from './geometry.ts';
 import type { PlacedPanel } from './panel.ts';
 import type { ArrayBox } from './storage.ts';
 import { tallyOf } from './votes.ts';
@@ -39,15 +39,3 @@ export const arrayNameBoxOf = ({ array, label }: ArrayBox): Box =>
   array.state === 'fine' && array.controllers.length === 0
     ? { ...label, w: Math.min(label.w, BAY_WIDTH + textWidth('Shared storage') + 1) }
     : label;
-
-/** Whether a right-angled line comes within `clearance` of a box. */
-export const passes = (points: readonly Point[], box: Box, clearance = 0.1): boolean =>
-  points.slice(1).some((to, i) =>
-    overlaps(
-      around(
-        [points[i], to].map((point) => ({ ...point, w: 0, h: 0 })),
-        clearance,
-      ),
-      box,
-    ),
-  );

@@ -2,7 +2,7 @@
 import { TONES, type PartState } from '../../../console/view-models/picture/part-state.ts';
 import type { GuestClusterTie } from '../../../console/view-models/picture/ties.ts';
 import { LINE } from './floor-plan.ts';
-import { around, PIXEL } from './geometry.ts';
+import { around, passes, PIXEL } from './geometry.ts';
 import {
   bottomOf,
   centerOf,
@@ -10,7 +10,6 @@ import {
   type Box,
   type Point,
 } from '../../../console/view-models/layout/geometry.ts';
-import { passes } from './names.ts';
 import { hostLaneOf, type PlacedPanel } from './panel.ts';
 import { chipsIn, type StageMarks } from './marks.ts';
 import type { StageServer } from './servers.ts';

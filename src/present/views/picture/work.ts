@@ -8,9 +8,9 @@ import { workMarks } from '../../../console/view-models/flow/work-marks.ts';
 import { hostBoxesIn, type PictureLayout } from '../../../console/view-models/layout/layout.ts';
 import { rightOf } from '../../../console/view-models/layout/geometry.ts';
 import type { DrawnPanel } from './drawing.ts';
-import { PIXEL, toPixels } from './geometry.ts';
+import { passes, PIXEL, toPixels } from './geometry.ts';
 import type { Wire } from './marks.ts';
-import { headingBoxesOf, passes, type HeadingBox } from './names.ts';
+import { headingBoxesOf, type HeadingBox } from './names.ts';
 import { isBare, type StagePanel } from './panel.ts';
 import { bayOf, type StageServer } from './servers.ts';
 

@@ -4,9 +4,9 @@
  */
 import { centerOf, contains, type Box, type Point } from '../../../console/view-models/layout/geometry.ts';
 import type { Drawing, DrawnPanel } from '../picture/drawing.ts';
-import { around, BAY_WIDTH, fromPixels, PIXEL, textWidth } from '../picture/geometry.ts';
+import { around, BAY_WIDTH, fromPixels, passes, PIXEL, textWidth } from '../picture/geometry.ts';
 import type { Chip, Wire } from '../picture/marks.ts';
-import { arrayNameBoxOf, headingBoxesOf, passes } from '../picture/names.ts';
+import { arrayNameBoxOf, headingBoxesOf } from '../picture/names.ts';
 
 type Label = { name: string; box: Box; isOnLine?: boolean };
 

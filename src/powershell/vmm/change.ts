@@ -60,18 +60,15 @@ export const jobObject = async ({ context: c }: CmdletCall, job: JobId): Promise
  * Warns if an action would destroy the best clean copy of encrypted data, and returns true then, so that the cmdlet
  * asks first. A drill does not answer that question.
  */
-export async function warnOfThreats(
-  call: CmdletCall,
-  action: ActionName,
-  fields: object,
-): Promise<true | undefined> {
+export async function warnOfThreats(call: CmdletCall, action: ActionName, fields: object): Promise<boolean> {
   const query = { action, fields: JSON.stringify(fields) };
   const found = await call.context.read('copyThreats', { query }).catch((error: unknown) => {
     if (error instanceof ShellError) return null;
     throw error;
   });
-  for (const { text } of found?.items ?? []) await call.warning(text);
-  return found?.items.length ? true : undefined;
+  const threats = found?.items ?? [];
+  for (const { text } of threats) await call.warning(text);
+  return threats.length > 0;
 }
 
 /** Runs actions one after another. Only the last one can be left running. */
@@ -81,9 +78,9 @@ export async function runVmmActions(
   ...actions: CmdletAction[]
 ): Promise<ChangeOutcome> {
   const operation = actions.map(({ action, job = action }) => jobLabel(job)).join(', ');
-  let isThreat: true | undefined;
+  let isThreat = false;
   for (const { action, fields } of actions)
-    isThreat = (await warnOfThreats(call, action, fields)) ?? isThreat;
+    isThreat = (await warnOfThreats(call, action, fields)) || isThreat;
   if (actions.length > 0 && !(await call.shouldProcess(actions[0].target, operation, isThreat)))
     return 'declined';
   if (waiting.question && !(await call.shouldContinue(waiting.question))) return 'declined';

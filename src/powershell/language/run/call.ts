@@ -138,7 +138,7 @@ export class CommandRun implements CommandInvocation<unknown> {
   readonly shouldProcess = async (
     target: string,
     operation = this.#command.name,
-    isHighImpact = this.#command.changes === 'asks',
+    isHighImpact = false,
   ): Promise<boolean> => {
     const what = `Performing the operation "${operation}" on target "${target}".`;
     this.env.run.meter.changes++;
@@ -151,7 +151,8 @@ export class CommandRun implements CommandInvocation<unknown> {
       this.env.run.console.print('host', `What if: ${what}\n`);
       return false;
     }
-    if (this.#common.Confirm ?? (level === 'high' ? isHighImpact : level !== 'none'))
+    const asks = isHighImpact || this.#command.changes === 'asks';
+    if (this.#common.Confirm ?? (level === 'high' ? asks : level !== 'none'))
       return this.shouldContinue(`Are you sure you want to perform this action?\n${what}`);
     await this.verbose(what);
     return true;

@@ -4,7 +4,7 @@ import { toDesign } from '../../simulation/domain/new-datacenter/designs.ts';
 import { newDatacenterFileOf } from '../../simulation/domain/new-datacenter/file.ts';
 import { INITIAL_ANSWERS, withAnswer } from '../../simulation/domain/new-datacenter/sizing.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
-import { typedOver } from '../../simulation/domain/setup/assumed.ts';
+import type { Assumable } from '../../simulation/domain/setup/assumed.ts';
 import { withCompany } from '../../simulation/domain/setup/company.ts';
 import { asEntered } from '../../simulation/domain/setup/entered.ts';
 import { parseNeeds } from '../../simulation/domain/setup/needs-text.ts';
@@ -68,6 +68,13 @@ export const ownHardware = (design: Parameters<typeof toDesign>[0] = 'replica') 
     workingHours: { from: '05:00', to: '22:00', days: ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'] },
   });
   return { proposal: checked(file), named };
+};
+
+/** Returns the row with entered values, which are no longer assumed even if they equal ours. */
+export const typedOver = <Row extends Assumable>(row: Row, change: Partial<Row>): Row => {
+  const { assumed = [], ...values } = { ...row, ...change };
+  const still = assumed.filter((field) => !Object.hasOwn(change, field));
+  return { ...values, ...(still.length > 0 && { assumed: still }) } as Row;
 };
 
 export const ownCompany = (design?: Parameters<typeof toDesign>[0]): Scenario => {

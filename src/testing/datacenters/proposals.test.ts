@@ -5,14 +5,14 @@ import { newDatacenterFileOf } from '../../simulation/domain/new-datacenter/file
 import { hardwareOffersFor } from '../../simulation/domain/new-datacenter/offers.ts';
 import { INITIAL_ANSWERS, withAnswer } from '../../simulation/domain/new-datacenter/sizing.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
-import { isAssumed, typedOver, type Assumable } from '../../simulation/domain/setup/assumed.ts';
+import { isAssumed, type Assumable } from '../../simulation/domain/setup/assumed.ts';
 import { carryingLoad } from '../../simulation/domain/setup/carry-load.ts';
 import { switchesOf, withSwitches } from '../../simulation/domain/setup/switches.ts';
 import { OS_KEYS } from '../../simulation/domain/versions/cluster-os.ts';
 import { answer } from '../../simulation/engine/answers/queries.ts';
 import { createEngine } from '../../simulation/engine/engine.ts';
 import { toFile } from '../../simulation/scenario/to-file.ts';
-import { checked } from './own-company.ts';
+import { checked, typedOver } from './own-company.ts';
 
 const proposed = (
   design: (typeof NEW_DESIGNS)[number],

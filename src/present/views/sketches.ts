@@ -30,15 +30,15 @@ type SketchInput = {
 };
 
 /** A datacenter usually has a second of these, so their failure is seldom the point, and may stop no machine. */
-const SPARED: readonly SketchedPart[] = ['switch', 'cable', 'path', 'other'];
+const REDUNDANT: readonly SketchedPart[] = ['switch', 'cable', 'path', 'other'];
 
-/** Draws the first large fault, and with a dead host all that die. */
+/** Sketches the first major fault. If it stops a host, the sketch counts the hosts that later faults stop, too. */
 export const sketchOf = ({ hosts, hasPool, faults }: SketchInput): Sketch => {
   const count = clamp(hosts.length, 1, MAX_SKETCHED_HOSTS);
   const sites = new Set(hosts.map(({ site }) => site));
   const storage = sites.size > 1 ? 'sites' : hasPool && 'pool';
   const intact: Sketch = { hosts: count, ...(storage && { storage }) };
-  const first = faults.find(({ kind }) => !SPARED.includes(sketchedPartOf(kind))) ?? faults.at(0);
+  const first = faults.find(({ kind }) => !REDUNDANT.includes(sketchedPartOf(kind))) ?? faults.at(0);
   if (!first) return intact;
   const part = first.kind === 'networkDown' ? 'cable' : sketchedPartOf(first.kind);
   const hit = first.site

@@ -23,7 +23,7 @@ export type ExportRequest = {
   kind: ExportKind;
   /** Whether the export is made from data with real names or entered money. */
   isReal: boolean;
-  /** The export goes back to whoever sent these names, so neutral names are offered, but not selected. */
+  /** The export goes back to the sender of these names, so neutral names are offered, but not selected. */
   isReply?: boolean;
   /** Describes any content beyond what its `kind` normally contains. */
   also?: string | undefined;

@@ -42,7 +42,7 @@ export type StageMarks = { wires: Wire[]; chips: Chip[]; labels: StageLabel[] };
 
 const CHIP = { h: 3.9, padding: 2, gap: 1, vote: 2, above: 0.55 };
 
-/** So many letters of a label are worth as much as its place on its own arrow, or beside another's. */
+/** The cost, in letters, of putting an arrow's label beside the arrows, or another label on one. */
 const WRONG_GAP = 16;
 
 /** Whether a chip shows a state icon after the glyph of its part. */

@@ -50,7 +50,10 @@ export type StageServer = HostCell &
 /** How long a restart stays highlighted. In a story, that is long enough for every host of a cluster to have its turn. */
 const RESTART_IS_NEWS_MS = { story: 2 * HOUR, live: 10 * MINUTE };
 
-/** Whether a host was recently restarted. False after a later fault, because the restart would look like its result, and while machines have no files. */
+/**
+ * Whether a host was recently restarted. False after a later fault, because the restart would look like its result, and
+ * while machines have no files.
+ */
 const wasRestarted = ({ id, power }: Host, { state, state: { events, at }, view }: PlacedPanel): boolean =>
   !hasLostFiles(state) &&
   power.kind === 'on' &&

@@ -45,7 +45,7 @@ export const DEFAULT_STORE: StoreSettings = {
   assumed: false,
 };
 
-/** A restore takes hours, so its rate is told by the hour, in the GB of disks: a reader can check a time by dividing. */
+/** Formats a restore rate per hour, in the binary GB of disk sizes, so that a reader can check a duration by dividing. */
 export const hourlyText = (MBs: number): string =>
   `${formatCount(Math.round((MBs * 1e6 * 3_600) / 2 ** 30))} GB an hour`;
 

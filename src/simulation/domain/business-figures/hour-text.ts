@@ -23,7 +23,7 @@ const enteredText = (kind: Kind, fixed: number, money: Money): string => {
   return `${enteredText}${converted}. Employees and sales only decide how it is spread over services and the time of day.`;
 };
 
-/** `directory` is the one of `exposures` that Setup does not list. */
+/** Explains the cost of an hour. `directory` is among the `exposures`, and gets a sentence because Setup does not list it. */
 export const hourText = (
   kind: Kind,
   exposures: readonly Exposure[],

@@ -103,7 +103,7 @@ export const runsOf = (
 
 export const isUnavailable = ({ state }: { state: ServiceState }): boolean => state === 'Unavailable';
 
-/** Whether any user cannot work, as also where only one machine of a split service is down. */
+/** Whether any user cannot work. One stopped machine of a split service is enough. */
 export const stopsUsers = ({ lost }: { lost: number }): boolean => lost > 0;
 
 const passedOn = ({ service, through, ...interval }: ServiceInterval): Problem => ({

@@ -30,7 +30,7 @@ const candidatesOf = ({ vms, guestClusters = [], servers = [] }: Scenario): Memb
 const namesAmong = (machines: readonly MemberId[], kind: string, rows: readonly { name: string }[] = []) =>
   machines.flatMap((id) => (id.startsWith(`${kind}:`) ? rows[Number(id.slice(kind.length + 1))].name : []));
 
-/** The settings of a service that we choose for whoever only names it. */
+/** The settings of a service that are assumed when the user enters only its name. */
 export const ASSUMED_SETTINGS = [
   'users',
   'needs',

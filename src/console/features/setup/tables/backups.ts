@@ -127,7 +127,7 @@ const coverOf = (store: ScenarioStore, { scenario }: Workspace): ProtectionRow['
 };
 
 const rowFor = (workspace: Workspace, store: ScenarioStore): ProtectionRow => {
-  /** Whoever types into an assumed store has confirmed it, but not the default of a `key` that it lacks. */
+  /** Typing into a field confirms an assumed store. The field of `key` stays assumed while it shows the default. */
   const own = (field: () => Field, key?: keyof ScenarioStore) => (): Field => ({
     ...field(),
     isAssumed: store.assumed ?? (key !== undefined && store[key] === undefined),

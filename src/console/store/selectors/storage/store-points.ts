@@ -33,7 +33,7 @@ const idlePeriodsOf = (store: BackupStore, tables: Tables): BackupPause[] => {
   return periods.filter((period) => period !== ALWAYS);
 };
 
-/** Returns their times, newest first. */
+/** Returns the times of a store's backups, newest first. */
 export const storePointsIn = (
   store: BackupStore,
   { datacenter, at, tables }: Pick<DatacenterState, 'datacenter' | 'at' | 'tables'>,

@@ -20,8 +20,8 @@ export const playStaged = (world: World, { fault }: StagedFailure): PlayedDisast
 };
 
 /**
- * Returns the services that stay down, unless another one comes back with its work: then the failure has a way back,
- * and can be practiced. Empty servers alone are no recovery.
+ * Returns the services that stay down after a failure without a way back, and otherwise none. A failure has a way back
+ * if any service returns with its work; reinstalled servers without data do not count.
  */
 export const hopelessIn = (
   before: World,

@@ -27,6 +27,20 @@ it('given the database paused for 2 min, then conditions see the state and the d
   ]);
 });
 
+it('given encrypted data, when a cycle overwrites its clean replica without an event, then the lost work is that of the backup', () => {
+  const engine = createEngine(productDatacenter('wholesaler'));
+  const [{ world }, tally] = [engine, newTally(engine.world)];
+  const unmetAt = (at: number, workLost: string) => {
+    engine.runUntil(at);
+    return unmet(world, tally, { service: 'Picking', workLost });
+  };
+  engine.runUntil(MINUTE);
+  runTimedAction(engine, { at: MINUTE, do: 'injectFault', fault: 'dataEncrypted', vm: 'SQL' });
+  // The replica is from 08:30 and is renewed every 5 min. The backup is from 22:00.
+  expect(unmetAt(4 * MINUTE, '1m')).toEqual([]);
+  expect(unmetAt(6 * MINUTE, '10h31m')).toEqual([]);
+});
+
 it('given a fire at the wholesaler, then conditions see which services are back, and what each has lost', () => {
   const setup = productDatacenter('wholesaler');
   const { scenario, fault, steps, endsAt } = fileOf(setup, { failure: 'site', subject: 'Server room' });

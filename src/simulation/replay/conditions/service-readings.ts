@@ -10,17 +10,22 @@ import { named } from '../../engine/checks/names.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { Tally } from './tally.ts';
 
-/** Keeps a result until the next event, because it covers all services, and a drill reads each of them in every frame. */
-const untilNextEvent = <T>(calculate: (world: World, tally: Tally) => T) => {
-  const cache = new WeakMap<Tally, { asOf: number; value: T }>();
+/** Keeps a result while `keyOf` stays the same, because it covers all services, and a drill reads each in every frame. */
+const cached = <T>(keyOf: (world: World) => unknown, calculate: (world: World, tally: Tally) => T) => {
+  const cache = new WeakMap<Tally, { key: unknown; value: T }>();
   return (world: World, tally: Tally): T => {
-    if (cache.get(tally)?.asOf !== world.nextFact)
-      cache.set(tally, { asOf: world.nextFact, value: calculate(world, tally) });
+    const key = keyOf(world);
+    if (cache.get(tally)?.key !== key) cache.set(tally, { key, value: calculate(world, tally) });
     return cache.get(tally)!.value;
   };
 };
 
-const stopsIn = untilNextEvent((world, { since }) => {
+const nextEventOf = ({ nextFact }: World): number => nextFact;
+
+/** Lost work also changes between events, as cycles and scheduled backups replace the clean copies. */
+const instantOf = ({ now, nextFact }: World): string => `${now} ${nextFact}`;
+
+const stopsIn = cached(nextEventOf, (world, { since }) => {
   const intervals = expectedIntervals(world, since.servicesAt, Infinity, { contention: false });
   return Map.groupBy(runToCompletion(intervals).stretches.filter(stopsUsers), ({ service }) => service);
 });
@@ -29,7 +34,7 @@ const stopsIn = untilNextEvent((world, { since }) => {
 export const serviceOutagesIn = (world: World, tally: Tally, name: string): ServiceInterval[][] =>
   runsOf(stopsIn(world, tally).get(name) ?? [], ({ from }) => from <= world.now);
 
-const lossesIn = untilNextEvent((world, { since, orders }) => {
+const lossesIn = cached(instantOf, (world, { since, orders }) => {
   const restored = [...orders.values()].flatMap(({ order, refused }) => {
     if (order.do !== 'restoreCheckpoint' || refused !== null) return [];
     const vm = named(world, 'vms', order.vm);
@@ -39,7 +44,7 @@ const lossesIn = untilNextEvent((world, { since, orders }) => {
   return lostWorkByService(world, since.servicesAt, new Map(restored));
 });
 
-const namesIn = untilNextEvent((world) => new Set(presentServices(world).map(({ name }) => name)));
+const namesIn = cached(nextEventOf, (world) => new Set(presentServices(world).map(({ name }) => name)));
 
 /** Returns the readings of a service, or null if it does not exist. */
 export const ofNamedService = (world: World, tally: Tally, name: string) => {

@@ -162,6 +162,15 @@ describe('the search', () => {
     expect([passage.page, passage.anchor, isInText]).toEqual([page, anchor, false]);
   });
 
+  it.each([
+    ['ransomware', 'disasters.html'],
+    ['fire', 'disasters.html'],
+    ['layers', 'overview.html'],
+    ['changelog', 'project/CHANGELOG.html'],
+  ])('given "%s", then a page about the project is first only if that is its title', (query, page) => {
+    expect(found(query)[0].passage.page).toBe(page);
+  });
+
   it('given words of a row in a table, then that row is the excerpt', () => {
     const [{ passage, excerpt, isInText }] = found('F-05 0x9E');
     expect([passage.page, isInText]).toEqual(['rules/nodes.html', true]);

@@ -47,6 +47,7 @@ const passagesOf = (page: Page): Passage[] =>
     title: page.title,
     ...(at > 0 && { heading, anchor }),
     text: text.trim(),
+    ...(!isForUsers(page) && { isOfProject: true }),
   }));
 
 /** Everything but the styles and the script, by its path in the build. The pages have the policy of the console. */
@@ -55,6 +56,5 @@ export const filesOf = ({ root, pages, copied, chapters }: Manual): Files => {
   const files: Files = new Map(copied.map((source) => [addressOf(source), readFileSync(join(root, source))]));
   for (const page of pages)
     files.set(addressOf(page.source), framed(page, { contents: contentsHtml(chapters, page), policy }));
-  const usersFirst = [...pages.filter(isForUsers), ...pages.filter((page) => !isForUsers(page))];
-  return files.set(`${FOLDER}search.json`, JSON.stringify(usersFirst.flatMap(passagesOf)));
+  return files.set(`${FOLDER}search.json`, JSON.stringify(pages.flatMap(passagesOf)));
 };

@@ -1,7 +1,15 @@
 /** The manual's search. It matches any part of a word, because people look for such things as `Get-VM`, R-104 and 1135. */
 
 /** A section of a page. The first one of a page has no heading. Each paragraph or row of `text` is a line. */
-export type Passage = { page: string; title: string; heading?: string; anchor?: string; text: string };
+export type Passage = {
+  page: string;
+  title: string;
+  heading?: string;
+  anchor?: string;
+  text: string;
+  /** The page is about the project or its code, not about using the product. */
+  isOfProject?: true;
+};
 
 /** `isInText` is true if the headings alone do not contain every word. */
 export type SearchHit = { passage: Passage; excerpt: string; isInText: boolean };
@@ -65,15 +73,19 @@ const scoreOf = (
   );
 };
 
+/** Whether a passage follows all those for users: one about the project does, unless the query names its page. */
+const isAside = ({ isOfProject, title }: Passage, words: readonly string[]): boolean =>
+  isOfProject === true && countIn(title, words) < words.length;
+
 /** The passages that have every word, the best first. */
 export const find = (passages: readonly Passage[], words: readonly string[]): SearchHit[] =>
   passages
     .filter(({ title, heading = '', text }) => countIn(`${title} ${heading} ${text}`, words) === words.length)
     .map((passage) => {
       const line = bestMatchOf(passage.text.split('\n'), String, words)!;
-      return { passage, line, score: scoreOf(passage, line, words) };
+      return { passage, line, rank: Number(isAside(passage, words)), score: scoreOf(passage, line, words) };
     })
-    .toSorted((a, b) => b.score - a.score)
+    .toSorted((a, b) => a.rank - b.rank || b.score - a.score)
     .map(({ passage, line }) => ({
       passage,
       excerpt: excerptOf(line, words),

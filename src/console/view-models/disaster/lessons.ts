@@ -1,12 +1,11 @@
 /** What would have helped against a disaster. It follows from what was lost and waited for, and promises no times. */
 import type { ActionArgs } from '../../../simulation/domain/actions.ts';
-import { covers } from '../../../simulation/domain/backup/stores.ts';
+import { CLOUD_STORE, hourlyText, covers } from '../../../simulation/domain/backup/stores.ts';
 import { machinesText } from '../../../simulation/domain/diagnosis/wording.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { nameOfIn } from '../../store/name-of.ts';
 import { restoredVms } from '../headline/lost-work.ts';
 import { isAttack, lostMachinesIn, withoutCopyIn } from './current.ts';
-import { hourlyText } from '../../../simulation/domain/backup/stores.ts';
 import type { Disaster } from '../../../simulation/domain/backup/disaster.ts';
 import { whose } from './survivors.ts';
 import { formatDuration } from '../../../lib/format/format.ts';
@@ -16,21 +15,12 @@ import { HOUR } from '../../../simulation/domain/units.ts';
 /** `store` is the backup store that the lesson proposes. */
 export type DisasterLesson = { title: string; text: string; store?: ActionArgs['addBackupStore'] };
 
-/** A line of 200 Mbit/s carries 20 MB/s, and cloud stores usually lock a backup for 30 days. */
-const LOCKED_CLOUD = {
-  name: 'Locked cloud',
-  outside: true,
-  protection: 'immutable',
-  keep: 30,
-  restoreMBs: 20,
-} as const;
-
 const ofLostData = ({ fault }: Disaster, state: DatacenterState): DisasterLesson[] => {
   const lost = withoutCopyIn(state);
   if (lost.length === 0) return [];
   const nameOf = nameOfIn(state.tables);
   const stores = [...state.tables.stores.values()];
-  const store = LOCKED_CLOUD;
+  const store = { name: 'Locked cloud', outside: true, ...CLOUD_STORE };
   if (!stores.some((it) => lost.some((vm) => covers(it, vm))))
     return [{ title: 'A backup', text: `No backup included ${machinesText(lost, { nameOf })}.`, store }];
   if (fault.kind === 'ransomwareAttack')

@@ -1,7 +1,7 @@
 /** The purchases that apply to a datacenter, each with its price and the setup that has it. */
 import { formatCount, formatMB } from '../../../lib/format/format.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
-import { storesOf, type ScenarioStore } from '../../../simulation/domain/backup/stores.ts';
+import { CLOUD_STORE, storesOf, type ScenarioStore } from '../../../simulation/domain/backup/stores.ts';
 import { coresOf } from '../../../simulation/domain/business-figures/core-licenses.ts';
 import { DRIVE_MB } from '../../../simulation/domain/business-figures/designs.ts';
 import { basisOf, FIGURES, moneyOf } from '../../../simulation/domain/business-figures/figures.ts';
@@ -23,7 +23,6 @@ export type Offer = Pick<Purchase, 'kind' | 'title' | 'price' | 'perYear' | 'lin
 
 /** Our estimates. A store holds twice the size of its machines, for their older points. */
 const STORED_FACTOR = 2;
-const CLOUD = { keep: 30, restoreMBs: 20 };
 const TERABYTES = { removableDisk: 20, nas: 40, immutableServer: 80 };
 const ROTATED_DISKS = 7;
 const HOURS_TO_LEAVE_DOMAIN = 8;
@@ -107,7 +106,7 @@ const roomLines = (
 /** Each changes the draft, or returns null if it does not apply. */
 const PURCHASES: Record<PurchaseKind, (shop: Shop) => Bought | null> = {
   cloud: ({ draft, terabytes, termYears, line }) => {
-    addStore(draft, { name: 'Immutable cloud', protection: 'immutable', ...CLOUD });
+    addStore(draft, { name: 'Immutable cloud', ...CLOUD_STORE });
     const stored = STORED_FACTOR * terabytes;
     const text = `${formatCount(Math.ceil(1_000 * stored))} GB of cloud storage for ${counted(termYears, 'year')}`;
     return {
@@ -122,7 +121,7 @@ const PURCHASES: Record<PurchaseKind, (shop: Shop) => Bought | null> = {
     addStore(draft, {
       name: 'Immutable server',
       protection: 'immutable',
-      keep: CLOUD.keep,
+      keep: CLOUD_STORE.keep,
       ...(site ? { site } : { outside: false }),
     });
     const units = unitsOf(shop, 'immutableServer');

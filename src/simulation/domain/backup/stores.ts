@@ -45,6 +45,9 @@ export const DEFAULT_STORE: StoreSettings = {
   assumed: false,
 };
 
+/** Our estimates: a line of 200 Mbit/s carries 20 MB/s, and cloud stores usually keep a backup immutable for 30 days. */
+export const CLOUD_STORE = { protection: 'immutable', keep: 30, restoreMBs: 20 } as const;
+
 /** Formats a restore rate per hour, in the binary GB of disk sizes, so that a reader can check a duration by dividing. */
 export const hourlyText = (MBs: number): string =>
   `${formatCount(Math.round((MBs * 1e6 * 3_600) / 2 ** 30))} GB an hour`;

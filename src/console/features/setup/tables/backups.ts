@@ -1,5 +1,6 @@
 /** Backup stores in Protection: one row for each. */
 import {
+  CLOUD_STORE,
   DATE_PATTERN,
   DEFAULT_STORE,
   MAX_STORES,
@@ -44,7 +45,7 @@ const guardIn = (text: string) =>
         ? 'online'
         : undefined;
 
-/** The usual kinds of store. A line of 200 Mbit/s carries 20 MB/s, and cloud stores usually lock a backup for 30 days. */
+/** The usual kinds of store. */
 const KINDS: readonly [
   name: string,
   words: RegExp,
@@ -52,7 +53,7 @@ const KINDS: readonly [
   settings: Omit<ScenarioStore, 'name'>,
 ][] = [
   ['NAS', /nas|synology|qnap/i, true, {}],
-  ['Cloud backup', /cloud|s3|azure/i, false, { protection: 'immutable', keep: 30, restoreMBs: 20 }],
+  ['Cloud backup', /cloud|s3|azure/i, false, CLOUD_STORE],
   ['Offline disks', /offline|tape|lto|rotat|usb/i, false, { protection: 'offline', keep: 7 }],
 ];
 

@@ -17,7 +17,7 @@ describe('backup stores in Setup', () => {
         Place: 'Site B',
         Schedule: 'every 6 h at 1:30',
         'Points kept': '28',
-        'Offline or locked': 'immutable',
+        'Offline or immutable': 'immutable',
       })
       .type(SITES, 'Site B', { Site: 'Warehouse' });
     expect(nasIn(entering)).toEqual({
@@ -29,6 +29,23 @@ describe('backup stores in Setup', () => {
       protection: 'immutable',
     });
   });
+
+  it.each(['Locked', 'Object Lock', 'WORM'])(
+    'given "%s" as its protection, then the store is immutable',
+    (text) => {
+      const entering = withNas().type(PROTECTION, 'NAS', { 'Offline or immutable': text });
+      expect(nasIn(entering)!.protection).toBe('immutable');
+    },
+  );
+
+  it.each(['Not immutable', 'non-immutable', 'Unlocked', 'no tape', 'Block storage'])(
+    'given "%s" as its protection, then the cell is refused',
+    (text) => {
+      expect(withNas().type(PROTECTION, 'NAS', { 'Offline or immutable': text }).problems).toEqual([
+        expect.stringContaining('is not one of the choices.'),
+      ]);
+    },
+  );
 
   it('given a machine that is left out, then the store lists the others by their present names', () => {
     const entering = withNas();

@@ -33,17 +33,20 @@ const INTERVAL = minutes(60 * STORE_LIMITS.everyHours[0], 60 * STORE_LIMITS.ever
 const GUARDS = [
   ['online', 'No'],
   ['offline', PROTECTION_LABELS.offline],
-  ['immutable', 'Locked'],
+  ['immutable', PROTECTION_LABELS.immutable],
 ] as const;
 
+const GUARD_WORDS = [
+  ['immutable', /\b(immut|worm|(object)?lock)/i],
+  ['offline', /\b(tape|rotat|air)/i],
+  ['online', /\bonline/i],
+] as const;
+
+/** Reads other words for a protection. A negation says only what a store is not, so the cell is refused. */
 const guardIn = (text: string) =>
-  /immut|worm|lock/i.test(text)
-    ? 'immutable'
-    : /tape|rotat|air/i.test(text)
-      ? 'offline'
-      : /online/i.test(text)
-        ? 'online'
-        : undefined;
+  /\b(no[nt]?|without)\b|n['’]t\b/i.test(text)
+    ? undefined
+    : GUARD_WORDS.find(([, words]) => words.test(text))?.[0];
 
 /** The usual kinds of store. */
 const KINDS: readonly [

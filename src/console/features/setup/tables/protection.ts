@@ -64,7 +64,7 @@ const COLUMNS = [
   column('place', 'Place', 'choice', 110),
   column('schedule', 'Schedule', 'text', 116),
   column('keep', 'Points kept', 'number', 58),
-  column('guard', 'Offline or locked', 'choice', 78),
+  { ...column('guard', 'Offline or immutable', 'choice', 92), headings: 'offlineorlocked|protection' },
   { ...column('rate', 'Restore, MB/s', 'number', 70), isRare: true },
   { ...column('tested', 'Last restore test', 'text', 96), hint: 'A date, such as 2026-03-31.' },
   machines,

@@ -19,7 +19,7 @@ import { moneyByIds } from './build/money.ts';
 import { requireByName, newNumber, type IdsByName } from './build/names.ts';
 import { addReplications } from './build/replication.ts';
 import { addServers } from './build/servers.ts';
-import { serviceByIds } from './build/services.ts';
+import { servicesByIds } from './build/services.ts';
 import { addSites } from './build/sites.ts';
 import { addVm } from './build/virtual-machines.ts';
 import { stateClass } from './hyperv/virtual-machine.ts';
@@ -114,7 +114,7 @@ export function* buildInSlices(scenario: Scenario, seed: string): Sliced<World> 
   stripHosts(world, scenario, names);
   blankLuns(world);
   addLibrary(world, scenario);
-  if (scenario.services) world.services = scenario.services.map((it) => serviceByIds(world, it));
+  if (scenario.services) world.services = servicesByIds(world, scenario.services);
   if (scenario.money) world.money = moneyByIds(scenario.money, names);
   Object.assign(world, storedTargets(scenario));
   if (scenario.baseline) world.datacenter.baseline = true;

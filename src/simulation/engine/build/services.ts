@@ -2,31 +2,42 @@ import type { MemberId, Service } from '../../domain/services/service.ts';
 import type { ScenarioService } from '../../domain/services/settings.ts';
 import type { World } from '../kernel/world.ts';
 
-const idsOf = <Id>(table: Record<string, { id: Id; name: string }>, names: readonly string[]): Id[] => {
-  const wanted = new Set(names);
-  return Object.values(table).flatMap(({ id, name }) => (wanted.has(name) ? [id] : []));
+/** Returns a function that finds the ids of names, in the order of the table. */
+const idsIn = <Id>(table: Record<string, { id: Id; name: string }>) => {
+  const byName = new Map(Object.values(table).map(({ id, name }, index) => [name, { id, index }]));
+  return (names: readonly string[]): Id[] =>
+    [...new Set(names)]
+      .flatMap((name) => byName.get(name) ?? [])
+      .sort((a, b) => a.index - b.index)
+      .map(({ id }) => id);
 };
 
-export const serviceByIds = (
-  world: World,
-  {
-    vms,
-    guestClusters,
-    servers,
-    parts,
-    assumed: _assumed,
-    hasNoMachines: _hasNoMachines,
-    ...service
-  }: ScenarioService,
-): Service => {
-  const membersAmong = (part?: readonly string[]): MemberId[] => {
-    const inPart = new Set(part);
-    const among = (names: readonly string[]) => (part ? names.filter((name) => inPart.has(name)) : names);
-    return [
-      ...idsOf(world.vms, among(vms)),
-      ...idsOf(world.guestClusters, among(guestClusters)),
-      ...idsOf(world.servers, among(servers)),
-    ];
+export const servicesByIds = (world: World, services: readonly ScenarioService[]): Service[] => {
+  const ids = {
+    vms: idsIn(world.vms),
+    guestClusters: idsIn(world.guestClusters),
+    servers: idsIn(world.servers),
   };
-  return { ...service, machines: membersAmong(), ...(parts && { parts: parts.map(membersAmong) }) };
+  return services.map(
+    ({
+      vms,
+      guestClusters,
+      servers,
+      parts,
+      assumed: _assumed,
+      hasNoMachines: _hasNoMachines,
+      ...service
+    }) => {
+      const membersAmong = (part?: readonly string[]): MemberId[] => {
+        const inPart = new Set(part);
+        const among = (names: readonly string[]) => (part ? names.filter((name) => inPart.has(name)) : names);
+        return [
+          ...ids.vms(among(vms)),
+          ...ids.guestClusters(among(guestClusters)),
+          ...ids.servers(among(servers)),
+        ];
+      };
+      return { ...service, machines: membersAmong(), ...(parts && { parts: parts.map(membersAmong) }) };
+    },
+  );
 };

@@ -42,6 +42,8 @@ export const inRebuildOrder = (
   waiting: ReadonlySet<VmId>,
   isComing: (vm: VmId) => boolean = (vm) => isServing(world.vms[vm]),
 ): VmId[] => {
+  // After most host failures nothing waits, and the search below would copy every machine of a forecast.
+  if (waiting.size === 0) return [];
   const [first, spares] = [new Set<VmId>(), new Set<VmId>()];
   const rankOf = (vm: VmId) => TIERS.indexOf(tierOfVm(world, vm));
   const byTier = (vms: Iterable<VmId>) => [...vms].sort((a, b) => rankOf(a) - rankOf(b));

@@ -167,6 +167,9 @@ const rewritten = (drill: Drill, design: Design) => {
   } as const;
 };
 
+/** The neutral copy of each generated drill file. It takes two plays of the drill, and a hand-in needs it for each attempt. */
+const generatedCopies = new WeakMap<object, object | null>();
+
 /**
  * A night or a disaster is generated again in the neutral datacenter, because that is how a trainer's browser checks its
  * results.
@@ -174,9 +177,11 @@ const rewritten = (drill: Drill, design: Design) => {
 const renamedDrill = (original: unknown) => {
   const { drill, writtenIn } = readOrThrow(original);
   const design = renamedDesign(withoutEnteredMoney(drill.scenario));
-  const file =
-    (generatedIn(drill.scenario, drill) && generatedFile(drill.scenario, drill.title, design.scenario)) ||
-    withoutEnteredMoney(inOriginalFormat(rewritten(drill, design), writtenIn));
+  const generated =
+    generatedCopies.get(original as object) ??
+    (generatedIn(drill.scenario, drill) && generatedFile(drill.scenario, drill.title, design.scenario));
+  generatedCopies.set(original as object, generated);
+  const file = generated ?? withoutEnteredMoney(inOriginalFormat(rewritten(drill, design), writtenIn));
   return { file, design, before: drill, after: readOrThrow(file).drill };
 };
 

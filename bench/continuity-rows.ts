@@ -1,4 +1,4 @@
-/** The table of Continuity against the verdict of Risks, and its growth with the company. */
+/** The table of Continuity against the verdict of Risks, its growth with the company, and the drills made from it. */
 import { runToCompletion } from '../src/lib/slices.ts';
 import { continuityOf } from '../src/plan/continuity/worker/table.ts';
 import { savedAtStart } from '../src/plan/risks/worker/job.ts';
@@ -12,6 +12,7 @@ import { disasterFile } from '../src/learn/drill/disaster/disaster.ts';
 import { readDrill } from '../src/learn/drill/read.ts';
 import { reviewOf } from '../src/learn/drill/review.ts';
 import { playMoves } from '../src/learn/drill/play.ts';
+import { agendaFor } from '../src/learn/trainer/make-agenda.ts';
 
 const [MACHINES, SERVICES, NODES] = [400, 40, 10];
 const GB = 1_024;
@@ -66,7 +67,10 @@ const warmMs = (work: () => unknown): number => {
 const tableMs = (setup: Scenario, withoutPurchases = true) =>
   warmMs(() => runToCompletion(continuityOf({ setup, withoutPurchases })));
 
-/** From the click on Practice it to the drill, and from Finish to the debrief of an attempt without the failovers. */
+/**
+ * From the click on Practice it to the drill, from Finish to the debrief of an attempt without the failovers, and from
+ * the click on an agenda to its file.
+ */
 const practiceRows = (name: string, setup: Scenario): Row[] => {
   const drillOf = () => {
     const made = disasterFile(setup, { failure: 'array', subject: 'SAN' });
@@ -76,9 +80,11 @@ const practiceRows = (name: string, setup: Scenario): Row[] => {
   };
   const drill = drillOf();
   const debrief = () => reviewOf(drill, playMoves(drill, 0, drill.variants[0].solution.slice(0, 2), []));
+  const agenda = () => runToCompletion(agendaFor(setup));
   return [
     infoRow(`the drill of Practice it for ${name}`, warmMs(drillOf), 'ms', 'processor time'),
     infoRow(`its debrief for ${name}`, warmMs(debrief), 'ms', 'processor time'),
+    infoRow(`the agenda for ${name}`, warmMs(agenda), 'ms', 'processor time'),
   ];
 };
 

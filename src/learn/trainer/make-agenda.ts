@@ -3,12 +3,12 @@ import { nightNumber } from '../../simulation/domain/exercise/drill.ts';
 import { AGENDA_FORMAT } from '../../simulation/domain/exercise/formats.ts';
 import { rowsOf } from '../../simulation/domain/runbook/rows.ts';
 import { FAILURE_KINDS } from '../../simulation/domain/runbook/runbook.ts';
-import { FAILURE_TITLES } from '../../simulation/domain/runbook/strike.ts';
+import { FAILURE_TITLES, strikeTitle } from '../../simulation/domain/runbook/strike.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
 import { parseScenario } from '../../simulation/scenario/parse.ts';
 import { toFile } from '../../simulation/scenario/to-file.ts';
-import { disasterFiles } from '../drill/disaster/disaster.ts';
-import { nightFile } from '../drill/on-call/night.ts';
+import { worstDisastersOf } from '../drill/disaster/disaster.ts';
+import { nightsOf, type DrawnNight } from '../drill/on-call/night.ts';
 import type { DrillFile } from '../drill/schema.ts';
 import {
   LONGEST_TITLE,
@@ -29,14 +29,17 @@ export type AgendaProgress = { draft: AgendaDraft; fraction: number; text: strin
 /** Returns the objects and kinds of a night's faults, as a sentence. */
 const causeOf = (night: Pick<DrillFile, 'variants'>): string | undefined => night.variants[0].name;
 
-const nightAfter = (setup: Scenario, { datacenter, items }: AgendaFile): FurtherNight => {
+const nightAfter = (
+  nightOf: (number: number) => DrawnNight,
+  { datacenter, items }: AgendaFile,
+): FurtherNight => {
   const nights = (items.filter((item) => typeof item === 'object') as DrillFile[]).filter(
     ({ title }) => nightNumber(title) !== null,
   );
   const last = Math.max(0, ...nights.map(({ title }) => nightNumber(title)!));
   let reason = 'The next nights would repeat those of the agenda.';
   for (let number = last + 1; number <= last + MAX_TRIES; number += 1) {
-    const night = nightFile(setup, number);
+    const night = nightOf(number);
     if (!night.ok) reason = night.reason;
     else if (nights.every((other) => causeOf(other) !== causeOf(night.file)))
       return { ok: true, item: packedItem(night.file, datacenter) };
@@ -47,7 +50,7 @@ const nightAfter = (setup: Scenario, { datacenter, items }: AgendaFile): Further
 /** Returns the next night on an agenda's setup, with other faults than the nights that it has. */
 export const furtherNight = (file: AgendaFile): FurtherNight => {
   const read = parseScenario(file.datacenter);
-  return read.ok ? nightAfter(read.scenario, file) : { ok: false, reason: read.problems[0].reason };
+  return read.ok ? nightAfter(nightsOf(read.scenario), file) : { ok: false, reason: read.problems[0].reason };
 };
 
 /** A name is never cut, because neutral names could not replace a part of it. */
@@ -68,18 +71,20 @@ export function* agendaFor(setup: Scenario): Generator<AgendaProgress, AgendaDra
     fraction: done++ / (FAILURE_KINDS.length + NIGHTS),
     text,
   });
+  const worstDisaster = worstDisastersOf(setup);
   const hasServices = rowsOf(setup).length > 0;
   if (!hasServices) leftOut.push('Disasters: The datacenter has no service that could go down.');
   for (const failure of hasServices ? FAILURE_KINDS : []) {
     yield progress(`Playing “${FAILURE_TITLES[failure]}”…`);
-    const disaster = disasterFiles(setup, [failure]).at(0);
+    const disaster = worstDisaster(failure);
     if (disaster?.ok) items.push(packedItem(disaster.file, datacenter));
-    else if (disaster) leftOut.push(`${disaster.title}: ${disaster.reason} ${disaster.next}`);
+    else if (disaster) leftOut.push(`${strikeTitle(disaster.strike)}: ${disaster.reason} ${disaster.next}`);
     else leftOut.push(`${FAILURE_TITLES[failure]}: This failure hits no running virtual machine.`);
   }
+  const nightOf = nightsOf(setup);
   for (let count = 0; count < NIGHTS; count += 1) {
     yield progress(`Preparing night ${count + 1}…`);
-    const night = nightAfter(setup, draft().file);
+    const night = nightAfter(nightOf, draft().file);
     if (!night.ok) {
       leftOut.push(`${count === 0 ? 'Nights' : 'Further nights'} on call: ${night.reason}`);
       break;

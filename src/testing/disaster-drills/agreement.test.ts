@@ -1,7 +1,7 @@
 /** The drills of Practice it, which Learn writes, against the table of Continuity, which Plan writes. */
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { disasterFile, disasterFiles } from '../../learn/drill/disaster/disaster.ts';
+import { disasterFile, worstDisastersOf } from '../../learn/drill/disaster/disaster.ts';
 import { playMoves, playSolution } from '../../learn/drill/play.ts';
 import { readDrill } from '../../learn/drill/read.ts';
 import { reviewOf } from '../../learn/drill/review.ts';
@@ -65,9 +65,8 @@ describe.each<readonly [string, Scenario]>([...SAMPLES, ...COMPANIES])('given %s
   const drills = () => drawn().flatMap(({ play, drill }) => (drill ? { play, drill } : []));
 
   it('then its four disasters are those that the headings of Continuity open', () => {
-    expect(disasterFiles(setup).map(({ strike }) => strike)).toEqual(
-      columnsIn(table()).map(({ worst }) => worst),
-    );
+    const [worstOf, columns] = [worstDisastersOf(setup), columnsIn(table())];
+    expect(columns.map(({ failure }) => worstOf(failure)?.strike)).toEqual(columns.map(({ worst }) => worst));
   });
 
   it('then a failure has no drill only if a service has no way back, and the reason names it', () => {

@@ -2,7 +2,7 @@
 import { DRILL_FORMAT, MAX_STEPS } from '../../../simulation/domain/exercise/drill.ts';
 import { cellOf, worseFailureFirst } from '../../../simulation/domain/runbook/judge.ts';
 import { rowsOf } from '../../../simulation/domain/runbook/rows.ts';
-import { blockingMs, FAILURE_KINDS, type FailureKind } from '../../../simulation/domain/runbook/runbook.ts';
+import { blockingMs, type FailureKind } from '../../../simulation/domain/runbook/runbook.ts';
 import { isSameStrike, strikeTitle, type Strike } from '../../../simulation/domain/runbook/strike.ts';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import { listed } from '../../../simulation/domain/text/listed.ts';
@@ -16,6 +16,7 @@ import {
   failuresIn,
   scenarioFor,
   worldFor,
+  worldsOf,
   type StagedFailure,
 } from '../../../simulation/replay/play/failures/stage.ts';
 import { formatFileDuration } from '../../../simulation/scenario/schema/duration.ts';
@@ -107,24 +108,26 @@ export const disasterFile = (setup: Scenario, strike: Strike): DrawnDisaster => 
   };
 };
 
-/** Returns the drills for the worst host, array and site, and for the attack: those that the headings of Continuity open. */
-export const disasterFiles = (
-  setup: Scenario,
-  failures: readonly FailureKind[] = FAILURE_KINDS,
-): ({ strike: Strike; title: string } & DrawnDisaster)[] => {
-  const rows = rowsOf(setup);
-  const judged = ({ strike, outcome }: Played) =>
-    rows.map((row) => {
-      const { downtimeMs, worstLostWorkMs } = outcome.services.find(({ name }) => name === row.name)!;
+/**
+ * Returns a function that makes the drill for the worst failure of a kind: the one that its heading in Continuity opens.
+ * It returns undefined if no such failure hits a service.
+ */
+export const worstDisastersOf = (setup: Scenario) => {
+  const [rows, worldOf] = [rowsOf(setup), worldsOf(setup)];
+  const cellsOf = ({ strike, outcome }: Played) => {
+    const impacts = new Map(outcome.services.map((it) => [it.name, it]));
+    return rows.map((row) => {
+      const { downtimeMs, worstLostWorkMs } = impacts.get(row.name)!;
       return cellOf(row, strike, { downtimeMs, lostWorkMs: worstLostWorkMs });
     });
-  return (rows.length > 0 ? failures : []).flatMap((failure) => {
-    const world = worldFor(setup, failure);
+  };
+  return (failure: FailureKind): ({ strike: Strike } & DrawnDisaster) | undefined => {
+    const world = worldOf(failure);
     let worst: Played | undefined;
-    for (const staged of failuresIn(world, failure)) {
+    for (const staged of rows.length > 0 ? failuresIn(world, failure) : []) {
       const next = play(world, staged);
-      if (!worst || worseFailureFirst(rows)(judged(next), judged(worst)) < 0) worst = next;
+      if (!worst || worseFailureFirst(rows)(cellsOf(next), cellsOf(worst)) < 0) worst = next;
     }
-    return worst ? { strike: worst.strike, title: strikeTitle(worst.strike), ...drillOf(setup, worst) } : [];
-  });
+    return worst && { strike: worst.strike, ...drillOf(setup, worst) };
+  };
 };

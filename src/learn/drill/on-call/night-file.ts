@@ -61,7 +61,7 @@ const objectOf = (world: World, fault: NightFault): string =>
 /**
  * Whether one of the first three repairs in the list would fix a fault. Such a night is too easy, and is drawn again.
  */
-export const isGuessed = (scenario: Scenario, { world, faults }: Night): boolean =>
+export const isGuessed = (scenario: Scenario, { world, faults }: Pick<Night, 'world' | 'faults'>): boolean =>
   REPAIR_TASKS.flatMap(({ fault, of }) =>
     repairObjectsIn(scenario, of).map((name) => requestFor(fault, name)),
   )

@@ -57,10 +57,16 @@ const inject = (engine: Engine, faults: readonly NightFault[]): Night['faults'] 
     return { fault, at: world.now, cause };
   });
 
-const tryNight = (calm: Engine, running: readonly Vm[], drawn: readonly NightFault[]): Night | null => {
+const tryNight = (
+  scenario: Scenario,
+  calm: Engine,
+  running: readonly Vm[],
+  drawn: readonly NightFault[],
+): Night | null => {
   const engine = fork(calm);
   const { world } = engine;
   const faults = inject(engine, drawn);
+  if (isGuessed(scenario, { world: calm.world, faults })) return null;
   engine.runUntil(TAKEOVER_MS);
   const down = downAmong(world, running);
   if (down.length === 0) return null;
@@ -102,8 +108,11 @@ const runningIn = (calm: Engine): Vm[] => {
   return Object.values(calm.world.vms).filter((vm) => isServing(vm) && isServing(morning.world.vms[vm.id]));
 };
 
-/** Generates the drill file of a night. The datacenter's own timed actions and random faults are left out. */
-export const nightFile = (datacenter: Scenario, number: number): DrawnNight => {
+/**
+ * Returns a function that generates the drill file of a night, by its number. All nights begin from one calm datacenter,
+ * without its own timed actions and random faults.
+ */
+export const nightsOf = (datacenter: Scenario): ((number: number) => DrawnNight) => {
   const scenario: Scenario = {
     ...datacenter,
     startsAt: `${datacenter.startsAt.slice(0, 10)}T02:00:00`,
@@ -115,22 +124,26 @@ export const nightFile = (datacenter: Scenario, number: number): DrawnNight => {
   const calm = createEngine(scenario);
   calm.runUntil(FIRST_FAULT_MS);
   const running = runningIn(calm);
-  if (running.length === 0)
+  return (number) => {
+    if (running.length === 0)
+      return {
+        ok: false,
+        reason: `No virtual machine of "${datacenter.name}" runs through a night, so a fault would change nothing.`,
+        next: 'Choose another datacenter.',
+      };
+    let rolls = 0;
+    const roll = () => keyedRandom(String(number), 'onCall', '', rolls++);
+    for (let draw = 0; draw < DRAWS; draw += 1) {
+      const drawn = drawFaults(calm.world, running, roll, draw >= DRAWS - SMALL_DRAWS);
+      const night = tryNight(scenario, calm, running, drawn);
+      if (night) return { ok: true, file: nightFileOf(scenario, number, night) };
+    }
     return {
       ok: false,
-      reason: `No virtual machine of "${datacenter.name}" runs through a night, so a fault would change nothing.`,
-      next: 'Choose another datacenter.',
+      reason: `No outage that can be solved was found for night ${number} in "${datacenter.name}".`,
+      next: 'Choose another night, or another datacenter.',
     };
-  let rolls = 0;
-  const roll = () => keyedRandom(String(number), 'onCall', '', rolls++);
-  for (let draw = 0; draw < DRAWS; draw += 1) {
-    const drawn = drawFaults(calm.world, running, roll, draw >= DRAWS - SMALL_DRAWS);
-    const night = tryNight(calm, running, drawn);
-    if (night && !isGuessed(scenario, night)) return { ok: true, file: nightFileOf(scenario, number, night) };
-  }
-  return {
-    ok: false,
-    reason: `No outage that can be solved was found for night ${number} in "${datacenter.name}".`,
-    next: 'Choose another night, or another datacenter.',
   };
 };
+
+export const nightFile = (datacenter: Scenario, number: number): DrawnNight => nightsOf(datacenter)(number);

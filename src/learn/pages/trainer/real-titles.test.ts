@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import { createProfile } from '../../../console/datacenters/testing/browser.ts';
-import { disasterFiles } from '../../drill/disaster/disaster.ts';
+import { worstDisastersOf } from '../../drill/disaster/disaster.ts';
 import { solutionAttemptOf } from '../../drill/judge.ts';
 import { drillFrom } from '../../drill/testing/drills.ts';
 import { SCORING } from '../../model/result.ts';
@@ -13,7 +13,7 @@ afterEach(() => vi.unstubAllGlobals());
 it('given one agenda handed in with neutral and with real names, then the grid has one real column, and both open', async () => {
   createProfile();
   vi.stubGlobal('document', { baseURI: 'http://lab.test/' });
-  const [made] = disasterFiles(sampleSetup('wholesaler', { name: 'Birch', realNames: true }), ['site']);
+  const made = worstDisastersOf(sampleSetup('wholesaler', { name: 'Birch', realNames: true }))('site')!;
   if (!made.ok) throw new Error(made.reason);
   const drill = drillFrom(made.file);
   const { identity, title } = drill;

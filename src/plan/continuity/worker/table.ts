@@ -13,7 +13,7 @@ import type { Column, Continuity, ContinuityJob, Play, Purchase, PurchaseKind } 
 import { copyRowsOf, unprotectedIn } from './copies.ts';
 import { offerFor, PURCHASE_KINDS } from './offers.ts';
 import { playFailure } from './play.ts';
-import { failuresIn, worldFor } from '../../../simulation/replay/play/failures/stage.ts';
+import { failuresIn, worldsOf } from '../../../simulation/replay/play/failures/stage.ts';
 import { caveatsOf } from './caveats.ts';
 import { rowsOf } from '../../../simulation/domain/runbook/rows.ts';
 
@@ -22,13 +22,6 @@ const MAX_PURCHASES = 3;
 /** Work that can be canceled at each `yield`, which has the table if that has grown. */
 type Work<T> = Generator<Continuity | undefined, T>;
 type Columns = Purchase['columns'];
-
-/** All failures but the attack strike at the same instant, so they share a world. */
-const worldsOf = (setup: Scenario): ((failure: FailureKind) => World) => {
-  let day: World | undefined;
-  return (failure) =>
-    failure === 'ransomware' ? worldFor(setup, failure) : (day ??= worldFor(setup, failure));
-};
 
 function* playColumn(world: World, failure: FailureKind, rows: readonly ServiceRow[]): Work<Column> {
   const plays: Play[] = [];

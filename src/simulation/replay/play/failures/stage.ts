@@ -42,6 +42,13 @@ export const worldFor = (setup: Scenario, failure: FailureKind): World => {
   return engine.world;
 };
 
+/** All failures but the attack strike at the same instant, so they share a world. */
+export const worldsOf = (setup: Scenario): ((failure: FailureKind) => World) => {
+  let day: World | undefined;
+  return (failure) =>
+    failure === 'ransomware' ? worldFor(setup, failure) : (day ??= worldFor(setup, failure));
+};
+
 export type StagedFailure = { strike: Strike; fault: Fault };
 
 const FAULTS: Record<FailureKind, (world: World) => [subject: string | null, Fault][]> = {

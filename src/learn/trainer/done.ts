@@ -7,8 +7,7 @@ import {
 } from '../../simulation/domain/exercise/attempt.ts';
 import { ESSENTIALS, type Drill } from '../../simulation/domain/exercise/drill.ts';
 import type { LearnerActivity } from '../model/result.ts';
-import { DAY } from '../../simulation/domain/units.ts';
-import { timeText } from '../../simulation/domain/text/clock-text.ts';
+import { dayOf, timeText } from '../../simulation/domain/text/clock-text.ts';
 
 type Answered = { how: 'Right' | 'Wrong' | 'Dangerous' | 'No'; text: string };
 
@@ -52,9 +51,8 @@ export const doneIn = (
 ): LearnerActivity => {
   const clock = (at: number) => {
     const { startsAt } = drill.scenario;
-    const dayOf = (ms: number) => Math.floor((Date.parse(`${startsAt.slice(0, 19)}Z`) + ms) / DAY);
-    const later = dayOf(at) - dayOf(drill.takeoverMs);
-    return `${later > 0 ? `Day ${later + 1}, ` : ''}${timeText(startsAt, at)}`;
+    const day = dayOf(startsAt, at);
+    return `${day > 0 ? `Day ${day + 1}, ` : ''}${timeText(startsAt, at)}`;
   };
   const hints = drill.hints.slice(0, attempt.hints).map((hint, index) => `Took hint ${index + 1}: ${hint}`);
   const lines = [

@@ -62,7 +62,7 @@ it('given a passed restore from the backups, when its record is printed and its 
   screen.getByRole('button', { name: 'Dan: Ready' });
   await press('Ada: Ready');
   await press('Record to sign…');
-  const services = await screen.findByRole('table', { name: title });
+  const services = await screen.findByRole('table', { name: `${title} (failure at 08:30)` });
   const rows = Array.from(services.querySelectorAll('tbody tr'), (row) =>
     Array.from(row.children, (it) => it.textContent),
   );

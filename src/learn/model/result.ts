@@ -121,6 +121,8 @@ export type ResultCheck = {
     /** The real title, if the attempt was at a copy with neutral names. */
     title?: string;
     services?: DrillVerdict['services'];
+    /** The time of day at which a disaster struck, on which the lost work depends. */
+    failureTime?: string;
   } | null;
   /**
    * A fingerprint, equal for attempts with the same actions at the same milliseconds; null where that can be

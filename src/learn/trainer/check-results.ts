@@ -5,6 +5,7 @@ import { isOldResult, isScoredByEarlierFormat, RECORDED } from '../model/earlier
 import { roleOf } from '../model/drill-role.ts';
 import { SCORING, type DrillResult, type ResultCheck } from '../model/result.ts';
 import { isPrivateDrill } from '../../simulation/domain/import/real-names.ts';
+import { timeText } from '../../simulation/domain/text/clock-text.ts';
 import { FNV_START, fold } from '../../simulation/domain/text/text-hash.ts';
 import { WORLD_VERSION } from '../../simulation/engine/kernel/world.ts';
 import { formatQuantity } from '../../lib/format/format.ts';
@@ -121,7 +122,10 @@ const replayed = ({ drill, datacenter, real }: KnownDrill, result: DrillResult):
       datacenter,
       ...(role && { role }),
       ...(real && { title: real.title }),
-      ...(services && { services }),
+      ...(services && {
+        services,
+        failureTime: timeText(drill.scenario.startsAt, drill.disaster!.at).slice(0, 'hh:mm'.length),
+      }),
     },
     trace: traceOf(drill, result),
   };

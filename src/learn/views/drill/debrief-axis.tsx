@@ -2,7 +2,7 @@
 import type { CSSProperties, KeyboardEvent } from 'react';
 import type { Lane, LanePart, Review } from '../../../simulation/domain/exercise/review.ts';
 import { MINUTE, type SimMs } from '../../../simulation/domain/units.ts';
-import { useTimeText } from '../../../console/store/clock.ts';
+import { useTimeText, type ClockText } from '../../../console/store/clock.ts';
 import { Icon } from '../../../console/ui/controls/icons.tsx';
 import { useWidth } from '../../../console/ui/layout/use-width.ts';
 import {
@@ -19,22 +19,21 @@ import './debrief-axis.css';
 
 type AxisProps = {
   review: Review;
-  /** What the learner's lane is called. */
+  /** What the lanes of the learner and of the solution are called. */
   name: string;
+  model: string;
   start: SimMs;
-  /** The axis counts the time since a disaster at `start`, and compares with its runbook. */
+  /** The axis counts the time since a disaster at `start`. */
   isDisaster: boolean;
   end: SimMs;
   onShow: (at: SimMs) => void;
 };
 
-type Texts = { timeText: (at: SimMs) => string; model: string };
+type TimeTextProps = { timeText: ClockText };
 
-const useTexts = ({ start, isDisaster }: Pick<AxisProps, 'start' | 'isDisaster'>): Texts => {
+const useAxisTimeText = (start: SimMs, isDisaster: boolean): ClockText => {
   const timeText = useTimeText();
-  return isDisaster
-    ? { timeText: (at) => (at > start ? spanText(at - start) : '0'), model: 'Runbook' }
-    : { timeText, model: 'Solution' };
+  return isDisaster ? (at) => (at > start ? spanText(at - start) : '0') : timeText;
 };
 
 const LABELED_PARTS = 2;
@@ -87,11 +86,7 @@ function MarkText({ mark: { flag, label, isReturn } }: { mark: CellMark }) {
   );
 }
 
-function Marks({
-  marks,
-  onShow,
-  timeText,
-}: { marks: Mark[]; onShow?: AxisProps['onShow'] } & Pick<Texts, 'timeText'>) {
+function Marks({ marks, onShow, timeText }: { marks: Mark[]; onShow?: AxisProps['onShow'] } & TimeTextProps) {
   const Tag = onShow ? 'button' : 'span';
   return (
     <div
@@ -136,10 +131,7 @@ function LaneName({ name, lane }: { name: string; lane: Lane }) {
   );
 }
 
-type BarProps = { lane: Lane; placeOf: (at: SimMs) => number; width: number; end: SimMs } & Pick<
-  Texts,
-  'timeText'
->;
+type BarProps = { lane: Lane; placeOf: (at: SimMs) => number; width: number; end: SimMs } & TimeTextProps;
 
 function Bar({ lane: { parts }, placeOf, width, end, timeText }: BarProps) {
   const last = parts.at(-1);
@@ -172,8 +164,17 @@ function Bar({ lane: { parts }, placeOf, width, end, timeText }: BarProps) {
 }
 
 /** `words` limits the labels of the steps without a flag. */
-export function Axis({ review, name, start, isDisaster, end, onShow, words }: AxisProps & { words: number }) {
-  const { timeText, model } = useTexts({ start, isDisaster });
+export function Axis({
+  review,
+  name,
+  model,
+  start,
+  isDisaster,
+  end,
+  onShow,
+  words,
+}: AxisProps & { words: number }) {
+  const timeText = useAxisTimeText(start, isDisaster);
   const [width, ref] = useWidth(980);
   const changes = changeTimesIn(review, start, end);
   const { placeOf, ticks, skips } = isDisaster ? disasterScaleOf(changes, timeText) : debriefScaleOf(changes);
@@ -230,8 +231,8 @@ function Cell({
   );
 }
 
-export function DownwardAxis({ review, name, start, isDisaster, end, onShow }: AxisProps) {
-  const { timeText, model } = useTexts({ start, isDisaster });
+export function DownwardAxis({ review, name, model, start, isDisaster, end, onShow }: AxisProps) {
+  const timeText = useAxisTimeText(start, isDisaster);
   const { own, solution, flags, limit } = review;
   const stepsAt = ({ steps, returns = [] }: Lane, at: SimMs) =>
     [...returns, ...steps].flatMap((step) =>

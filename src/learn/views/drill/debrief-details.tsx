@@ -11,11 +11,12 @@ import {
   excess,
 } from '../../../simulation/domain/exercise/attempt.ts';
 import type { SimMs } from '../../../simulation/domain/units.ts';
-import { useClockText } from '../../../console/store/clock.ts';
+import { useClockText, useTimeText } from '../../../console/store/clock.ts';
 import { LinkButton } from '../../../console/ui/controls/link-button.tsx';
 import { StatusShape } from '../../../console/ui/controls/status-badge.tsx';
 import { Marked, Prose } from '../prose.tsx';
-import type { Note } from './debrief-notes.ts';
+import { laneNamesOf, type Note } from './debrief-notes.ts';
+import type { ShownDrill } from '../../../simulation/domain/exercise/exercise.ts';
 import { GRACE_MS } from '../../../simulation/domain/exercise/drill.ts';
 import { spanText } from '../../../simulation/domain/targets/time-text.ts';
 
@@ -47,18 +48,12 @@ const lateText = ({ downtimeMs, runbook }: ComparedService): string => {
   return ms > GRACE_MS && ms < Infinity ? ` (${spanText(ms)} later)` : '';
 };
 
-/** Compares the services with the runbook. With `max`, only those that differ most are listed. */
-export function Services({
-  services,
-  name,
-  max,
-  link,
-}: {
-  services: ComparedService[];
-  name: string;
-  max?: number;
-  link?: ReactNode;
-}) {
+type ServicesProps = { services: ComparedService[]; drill: ShownDrill; max?: number; link?: ReactNode };
+
+/** Compares the services with the solution. With `max`, only those that differ most are listed. */
+export function Services({ services, drill, max, link }: ServicesProps) {
+  const timeText = useTimeText();
+  const [{ name, model }, failsAt] = [laneNamesOf(drill), drill.disaster!.at];
   const worst = services
     .toSorted((a, b) => (shortfallOf(b) > shortfallOf(a) ? 1 : shortfallOf(b) < shortfallOf(a) ? -1 : 0))
     .slice(0, max);
@@ -72,7 +67,7 @@ export function Services({
           <tr>
             <th>Service</th>
             <th>{name}</th>
-            <th>Runbook</th>
+            <th>{model}</th>
           </tr>
         </thead>
         <tbody>
@@ -83,7 +78,7 @@ export function Services({
                 <th scope="row">{it.name}</th>
                 <td>
                   {shortfallOf(it) > GRACE_MS && (
-                    <StatusShape status="error" title="Worse than the runbook" />
+                    <StatusShape status="error" title={`Worse than the ${model.toLowerCase()}`} />
                   )}{' '}
                   {figuresText(it)}
                   {lateText(it)}
@@ -93,11 +88,7 @@ export function Services({
             ))}
         </tbody>
       </table>
-      {services.some(({ runbook }) => runbook.lostWorkMs) && (
-        <small className="ui-muted">
-          Lost work is that of this failure. Continuity shows the worst case.
-        </small>
-      )}
+      <small className="ui-muted">The failure struck at {timeText(failsAt).slice(0, 'hh:mm'.length)}.</small>
     </Topic>
   );
 }
@@ -121,9 +112,9 @@ function Row({ text, points, of, reason }: VerdictRow) {
   );
 }
 
-type DetailsProps = { name: string; verdict: DrillVerdict; notes: Note[]; onShow: (at: SimMs) => void };
+type DetailsProps = { drill: ShownDrill; verdict: DrillVerdict; notes: Note[]; onShow: (at: SimMs) => void };
 
-export function Details({ name, verdict, notes, onShow }: DetailsProps) {
+export function Details({ drill, verdict, notes, onShow }: DetailsProps) {
   const clockText = useClockText();
   const { cause, missed, rows, steps, remaining = [], applications = [], alternatives = [] } = verdict;
   const texts = [
@@ -141,7 +132,7 @@ export function Details({ name, verdict, notes, onShow }: DetailsProps) {
   return (
     <div className="debrief-columns">
       <div>
-        {verdict.services?.length ? <Services services={verdict.services} name={name} /> : null}
+        {verdict.services?.length ? <Services services={verdict.services} drill={drill} /> : null}
         {texts.map(({ text, ...topic }, index) => (
           <Topic key={index} {...topic}>
             <Prose text={text} />

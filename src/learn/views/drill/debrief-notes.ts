@@ -1,6 +1,7 @@
 /** Chooses the texts of the debrief's first page, so that it can be read at a glance. The second page has them all. */
 import type { Debrief } from '../../../simulation/domain/exercise/exercise.ts';
 import type { Review } from '../../../simulation/domain/exercise/review.ts';
+import type { ShownDrill } from '../../../simulation/domain/exercise/exercise.ts';
 
 export type Note = { title: string; text: string; isDangerous?: boolean | undefined };
 
@@ -48,3 +49,9 @@ export const shortenedNotes = (notes: readonly Note[], words: number): Note[] =>
     return text || kept.includes(note) ? { ...note, text } : [];
   });
 };
+
+/** Returns what a debrief calls the attempt, and what it is compared with. */
+export const laneNamesOf = ({ learner, disaster }: ShownDrill) => ({
+  name: learner ?? 'You',
+  model: disaster?.runbook ? 'Runbook' : 'Solution',
+});

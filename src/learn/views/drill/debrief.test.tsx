@@ -61,6 +61,13 @@ describe.each(eachNth(6, DRILLS_AND_NIGHTS))('given careless attempts at $id', (
   );
 });
 
+it('given a disaster without a runbook, then the debrief compares with the solution, and says when it struck', () => {
+  const drill = bundledDrill('two-backups-are-left');
+  const { dialog } = show(drill, solutionAttemptOf(drill, 0));
+  expect(dialog.textContent).toContain('The failure struck at 01:00.');
+  expect(dialog.textContent).not.toMatch(/runbook/i);
+});
+
 describe('given a database that users cannot reach', () => {
   const drill = bundledDrill('sql-is-unreachable');
   const solved = solutionAttemptOf(drill, 0);

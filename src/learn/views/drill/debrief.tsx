@@ -21,7 +21,7 @@ import { useProgress } from '../progress-store.ts';
 import { Marked, Prose } from '../prose.tsx';
 import { Axis, DownwardAxis, wordsOfAxis } from './debrief-axis.tsx';
 import { Details, Topic, Services } from './debrief-details.tsx';
-import { debriefNotesOf, shortenedNotes, wordsIn } from './debrief-notes.ts';
+import { debriefNotesOf, laneNamesOf, shortenedNotes, wordsIn } from './debrief-notes.ts';
 import { useEarlierScore } from './earlier-score.ts';
 import './debrief.css';
 
@@ -109,7 +109,7 @@ function Summary({ drill, debrief, review, next, onShow, onMore }: PageProps & {
   const { lead, lost } = review;
   const axis = {
     review,
-    name: drill.learner ?? 'You',
+    ...laneNamesOf(drill),
     start: drill.disaster?.at ?? drill.takeoverMs,
     isDisaster: drill.disaster !== undefined,
     end: drill.endMs,
@@ -139,7 +139,7 @@ function Summary({ drill, debrief, review, next, onShow, onMore }: PageProps & {
       {isNarrow ? <DownwardAxis {...axis} /> : <Axis {...axis} words={words} />}
       <div className="debrief-columns">
         <div>
-          {hasTable && <Services services={services} name={axis.name} max={MAX_SERVICES} link={more} />}
+          {hasTable && <Services services={services} drill={drill} max={MAX_SERVICES} link={more} />}
           {notes.map(({ text, ...topic }, index) => (
             <Topic key={index} {...topic} link={index === 0 && more}>
               {text && <Prose text={text} />}
@@ -199,7 +199,7 @@ function Buttons({
       </div>
       {children}
       <Button icon="play" onClick={() => onRequest({ kind: 'solution' })}>
-        Play the {drill.disaster ? 'runbook' : 'solution'}
+        Play the {laneNamesOf(drill).model.toLowerCase()}
       </Button>
       {isOwn ? (
         <Button look={lookIf(!passed && retryAt === null)} onClick={onAgain}>
@@ -270,7 +270,7 @@ export function Debrief({ notice, children, ...given }: DebriefProps) {
           {page === 'summary' && <Summary {...props} onMore={() => setPage('details')} />}
           {page === 'details' && (
             <Details
-              name={drill.learner ?? 'You'}
+              drill={drill}
               verdict={debrief.verdict}
               notes={debriefNotesOf(debrief)}
               onShow={onShow}

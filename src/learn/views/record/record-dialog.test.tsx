@@ -48,7 +48,7 @@ const show = (names: string[], drills: number, whose: string) => {
               score: 90,
               passed: true,
               datacenter: 'Depot',
-              services: i === 0 ? SERVICES : undefined,
+              ...(i === 0 && { services: SERVICES, failureTime: '08:30' }),
             },
           },
           sameAs: [],

@@ -3,13 +3,16 @@ import { Table } from '../../../console/components/paper/table.tsx';
 import { formatDuration } from '../../../lib/format/format.ts';
 import { attemptDowntimeText } from '../../../simulation/domain/exercise/attempt.ts';
 import type { SimMs } from '../../../simulation/domain/units.ts';
-import { realTitleOf, type JudgedLearner } from '../../model/readiness.ts';
+import { realTitleOf, type JudgedItem, type JudgedLearner } from '../../model/readiness.ts';
 import { sheetsOf, type Sheet } from './sheet.tsx';
 
 const ROWS = 28;
 
 const downtimeText = (ms: SimMs | null) => (ms === null ? 'Not back' : attemptDowntimeText(ms));
 const lossText = (ms: SimMs | null) => (ms === null ? 'All' : ms === 0 ? 'None' : formatDuration(ms));
+
+const headingOf = (item: JudgedItem): string =>
+  `${realTitleOf(item)} (failure at ${item.attempt!.check.played!.failureTime})`;
 
 export const serviceSheets = ({ name, items }: JudgedLearner): Sheet[] => {
   const rows = items.flatMap((item) =>
@@ -26,7 +29,7 @@ export const serviceSheets = ({ name, items }: JudgedLearner): Sheet[] => {
       Map.groupBy(shown, ({ item }) => item),
       ([item, some], place) => (
         <div key={place} className="record-services">
-          <Table head={[realTitleOf(item), 'Downtime', 'By the runbook', 'Work lost', 'By the runbook']}>
+          <Table head={[headingOf(item), 'Downtime', 'By the runbook', 'Work lost', 'By the runbook']}>
             {some.map(({ service: { name: service, downtimeMs, lostWorkMs, runbook } }) => (
               <tr key={service}>
                 <th scope="row">{service}</th>

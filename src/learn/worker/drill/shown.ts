@@ -90,6 +90,7 @@ const disasterOf = (
   return {
     failure,
     at,
+    runbook,
     services: presentServices(world).map(({ name, machines }) => ({
       name,
       vms: machines.flatMap((it) => vmsOfMember(world, it)),

@@ -91,7 +91,7 @@ type PublishedDrill = DrillCard &
     debrief: Debrief | null;
   };
 
-export type ShownDisaster = Omit<KnownDisaster, 'runbook'> & {
+export type ShownDisaster = KnownDisaster & {
   /** The runbook in words; empty if the drill withholds it. */
   steps: string[];
   /** Names with their phone numbers. */

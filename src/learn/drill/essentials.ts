@@ -123,7 +123,7 @@ export const missedEssentialsIn = (
       .map(({ text, reason }) => ({ text, reason })),
     ...missedFor(ESSENTIALS.evidence, describeHarms(guessesIn(drill, played))),
     ...missedFor(ESSENTIALS.cause, describeHarms(causes)),
-    ...missedFor(drill.disaster ? ESSENTIALS.spared : ESSENTIALS.harm, describeHarms(harms)),
+    ...missedFor(drill.disaster?.runbook ? ESSENTIALS.spared : ESSENTIALS.harm, describeHarms(harms)),
     ...missedFor(ESSENTIALS.answers(drill.questions.length), ofAnswers(drill, played)),
   ];
 };

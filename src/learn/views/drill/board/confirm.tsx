@@ -61,10 +61,10 @@ function BeforeFinishing({ drill }: { drill: ShownDrill }) {
       {open.map((text) => (
         <Caution key={text} text={text} />
       ))}
-      {!drill.disaster && drill.repairs.length + drill.work.length > 0 && (
+      {!drill.disaster?.runbook && drill.repairs.length + drill.work.length > 0 && (
         <p>To pass, every fault that can be repaired must be repaired, even if everything runs again.</p>
       )}
-      {!drill.disaster && (
+      {!drill.disaster?.runbook && (
         <p>
           Unless the task needs it, leaving a paused node, a weakened setting or a checkpoint behind fails the
           drill.

@@ -44,9 +44,9 @@ function WhatCounts({ drill }: { drill: ShownDrill }) {
   const essentials = [
     ...checks.filter(({ essential }) => essential),
     ...asked(ESSENTIALS.answers(questions.length)),
-    ...(repairs.length + work.length > 0 && !disaster ? [{ text: ESSENTIALS.cause }] : []),
+    ...(repairs.length + work.length > 0 && !disaster?.runbook ? [{ text: ESSENTIALS.cause }] : []),
     ...(drill.evidenceKinds.length > 0 ? [{ text: ESSENTIALS.evidence }] : []),
-    { text: disaster ? ESSENTIALS.spared : ESSENTIALS.harm },
+    { text: disaster?.runbook ? ESSENTIALS.spared : ESSENTIALS.harm },
   ];
   return (
     <>
@@ -81,10 +81,10 @@ export function Rules({ drill }: { drill: ShownDrill }) {
         <h3>Rules</h3>
         <ul>
           <li>
-            The drill ends at {clockText(drill.endMs)}.{' '}
-            {drill.disaster
-              ? `A service may be back ${formatDuration(GRACE_MS)} later than in the runbook.`
-              : 'The console shows only what an administrator would see.'}
+            The drill ends at {clockText(drill.endMs)}.
+            {!drill.disaster && ' The console shows only what an administrator would see.'}
+            {drill.disaster?.runbook &&
+              ` A service may be back ${formatDuration(GRACE_MS)} later than in the runbook.`}
           </li>
           <li>Pausing, speeding up and finishing early cost nothing.</li>
           <li>
@@ -97,8 +97,8 @@ export function Rules({ drill }: { drill: ShownDrill }) {
           <li>
             Unless the task needs it, do not stop a healthy machine for more than{' '}
             {formatDuration(LONGEST_INTERRUPTION)}
-            {!drill.disaster && ', weaken a setting, leave a checkpoint, or leave a node paused'}. Such harm
-            fails the drill.
+            {!drill.disaster?.runbook && ', weaken a setting, leave a checkpoint, or leave a node paused'}.
+            Such harm fails the drill.
           </li>
         </ul>
       </section>

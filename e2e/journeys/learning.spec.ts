@@ -105,10 +105,10 @@ test('given a datacenter with work in it, when a story is watched and a lesson i
     await heading('Lesson completed').waitFor();
   });
 
-  await test.step('leaving the next lesson brings the datacenter back', async () => {
-    await panel.getByRole('button', { name: 'Next: What a cluster is' }).click();
-    await page.getByRole('complementary', { name: 'What a cluster is' }).waitFor();
-    await page.getByRole('button', { name: 'Leave the lesson' }).click();
+  await test.step("leaving the topic's drill brings the datacenter back", async () => {
+    await panel.getByRole('button', { name: 'Next: Bring a host back' }).click();
+    await page.getByRole('complementary', { name: 'Bring a host back' }).waitFor();
+    await page.getByRole('button', { name: 'Leave the drill' }).click();
     await lab
       .row('Virtual Machines', 'VM-WEB01')
       .getByRole('gridcell', { name: 'Paused', exact: true })

@@ -35,7 +35,7 @@ const quorumLesson =
     await panel.getByText('Not right.').waitFor();
     await click(/^Room A continues/);
     await lookAt('Lesson watched', 'check');
-    await click('Next: What a cluster is');
+    await click('Next: The witness');
     await panel.getByRole('heading', { name: 'Think first' }).waitFor();
     await page.goto('./#/learn');
     await chooseTopic(page, 'need a witness');

@@ -7,7 +7,7 @@ import { itemKeyOf, type LearnItem } from '../model/item.ts';
 import { LESSONS } from '../model/lessons/all.ts';
 import { NO_PROGRESS, type LearnerProgress } from '../model/progress.ts';
 import { TOPICS, type ItemKind } from '../model/topics.ts';
-import { itemNamed, pathThrough } from '../views/topics/path.ts';
+import { itemNamed, pathThrough, stationsOf } from '../views/topics/path.ts';
 import { nextOf, learnStepOf, learnStepsOf } from '../views/topics/steps.ts';
 import { questionFile, QUESTIONS } from '../questions/questions.ts';
 import { scenarioIn } from '../../testing/random-runs/case-file.ts';
@@ -115,6 +115,21 @@ it('given a lesson that was only watched, then the path continues, and returns t
   expect(nextIn({ ...NO_PROGRESS, watched: ['what-a-cluster-is'] })).toBe('a-host-dies');
   expect(nextIn({ lessons: [], drills, watched: path.map(itemKeyOf) })).toBe('what-a-cluster-is');
 });
+
+it.each(TOPICS.filter(({ lesson }) => lesson))(
+  'given a learner who begins with the topic $id, then its lessons lead to its drill, and that to the start of the path',
+  ({ id, lesson = [], drill = [] }) => {
+    const after = (current: string, done: Partial<LearnerProgress>) =>
+      nextOf(learnStepsOf(ITEMS, { ...NO_PROGRESS, ...done }), current)?.item.id;
+    const own = stationsOf(ITEMS).find((station) => station.id === id)!.steps;
+    const last = own.findLast(({ kind }) => kind === 'lesson')!.id;
+    expect(drill).toContain(after(last, { lessons: [last] }));
+    const drills = Object.fromEntries(drill.map((one) => [one, 100]));
+    expect(after(own.at(-1)!.id, { lessons: [...lesson], drills })).toBe(
+      id === 'failover' ? 'a-host-dies' : 'what-a-cluster-is',
+    );
+  },
+);
 
 it('given an agenda, then it replaces the path, and only its own results count', () => {
   const agenda = { title: '', items: ['empty-a-host', 'unknown', 'the-witness'], attempts: [] };

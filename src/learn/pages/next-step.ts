@@ -1,4 +1,4 @@
-/** The one button that leads on from a lesson, a debrief or the practice. Learn proposes the same step. */
+/** The one button that leads on from a lesson, a debrief or the practice. */
 import { itemKeyOf } from '../model/item.ts';
 import { useProgress } from '../views/progress-store.ts';
 import { nextOf, learnStepsOf } from '../views/topics/steps.ts';
@@ -15,8 +15,10 @@ export const useNextStep = (onOpen: (dialog: OpenedDialog) => void, current?: st
   const { progress } = useProgress();
   const agenda = useAgenda();
   const { data: own } = useOwnDrills(Boolean(agenda));
-  // An agenda may contain the user's own drills, so its next step is unknown until they are read.
-  const next = agenda && !own ? undefined : nextOf(learnStepsOf(itemsWith(own), progress, agenda))?.item;
+  const steps = learnStepsOf(itemsWith(own), progress, agenda);
+  // An agenda keeps its trainer's order. It may contain the user's own drills, so its next step is unknown until they are
+  // read.
+  const next = (agenda ? own && nextOf(steps) : nextOf(steps, current))?.item;
   return next && itemKeyOf(next) !== current
     ? { label: `Next: ${next.title}`, run: () => onOpen({ kind: 'learn', asked: itemKeyOf(next) }) }
     : { label: 'Continue in Learn', run: () => onOpen({ kind: 'learn' }) };

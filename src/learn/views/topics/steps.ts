@@ -62,5 +62,16 @@ export const learnStepsOf = (
 ): LearnStep[] =>
   agenda ? agendaSteps(items, agenda) : pathThrough(items).map((item) => learnStepOf(item, progress));
 
-export const nextOf = (steps: readonly LearnStep[]): LearnStep | undefined =>
-  steps.find(({ isDone, isPutOff }) => !isDone && !isPutOff) ?? steps.find(({ isDone }) => !isDone);
+const isDue = ({ isDone, isPutOff }: LearnStep): boolean => !isDone && !isPutOff;
+
+/** Returns the steps from the item with the key `current` to the end of its topic. */
+const restOfTopic = (steps: readonly LearnStep[], current: string | undefined): LearnStep[] => {
+  const from = steps.findIndex(({ item }) => itemKeyOf(item) === current);
+  const rest = from < 0 ? [] : steps.slice(from);
+  const end = rest.findIndex(({ item }) => item.topic !== rest[0].item.topic);
+  return end < 0 ? rest : rest.slice(0, end);
+};
+
+/** A learner who is at the item `current` finishes its topic before the steps that were skipped. */
+export const nextOf = (steps: readonly LearnStep[], current?: string): LearnStep | undefined =>
+  [...restOfTopic(steps, current), ...steps].find(isDue) ?? steps.find(({ isDone }) => !isDone);

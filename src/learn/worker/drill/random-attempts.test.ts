@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { ACTIONS } from '../../../simulation/domain/actions.ts';
 import { newAttempt } from '../../../simulation/domain/exercise/attempt.ts';
 import { isForbidden } from '../../../simulation/domain/exercise/drill.ts';
 import { DRILLS } from '../../model/drills.ts';
@@ -27,8 +26,7 @@ it.each(SEEDS)(
     const dice = diceOf(seed);
     const drill = bundledDrill(seed.endsWith('5') ? dice.pick(SEATED) : dice.pick(DRILLS).id);
     const attempt = newAttempt(dice.below(drill.variants.length));
-    // Bare hosts have no machine to choose.
-    const names = mixOf(dice).filter((name) => drill.scenario.vms.length > 0 || ACTIONS[name].on !== 'vm');
+    const names = mixOf(dice);
     const room = await openExamRoom(drill, attempt.variant);
     await room.start();
     const replay = drillRunOf(drill, attempt.variant);

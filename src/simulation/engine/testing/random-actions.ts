@@ -1,4 +1,6 @@
 /** Generates the actions and faults of random runs: mostly sensible ones, occasionally not. */
+import { ACTIONS } from '../../domain/actions.ts';
+import { mapValues } from '../../domain/actions/field.ts';
 import { isNoteAction } from '../../domain/actions/notes.ts';
 import { POOL_ACTIONS } from '../../domain/actions/storage.ts';
 import { FAULT_KINDS, faultFields, isAmount, isChoice, isTarget, type Fault } from '../../domain/faults.ts';
@@ -190,7 +192,7 @@ const onHost =
     args: { host: oneOf(dice, Object.values(engine.world.hosts), makesSense) as HostId },
   });
 
-export const ACTION_GENERATORS: Record<CommandName, ActionGenerator> = {
+const GENERATORS: Record<CommandName, ActionGenerator> = {
   liveMigrate: (engine, dice) => ({
     name: 'liveMigrate',
     args: { vm: anyVm(engine, dice, 'running'), to: anyHost(engine, dice) },
@@ -421,6 +423,14 @@ export const ACTION_GENERATORS: Record<CommandName, ActionGenerator> = {
       : { name: 'cancelJob', args: { job: oneOf(dice, jobs, ({ state }) => state === 'running') as JobId } };
   },
 };
+
+/** An action on a virtual machine is not drawn while the datacenter has none. */
+export const ACTION_GENERATORS = mapValues(
+  GENERATORS,
+  (generate, name): ActionGenerator =>
+    (engine, dice) =>
+      ACTIONS[name].on === 'vm' && Object.keys(engine.world.vms).length === 0 ? null : generate(engine, dice),
+);
 
 /**
  * Actions that change a datacenter's design. They are mostly refused among so many faults, so they have separate random

@@ -52,7 +52,7 @@ export type ProposedCheck = Scored &
     isEssential: boolean;
   };
 
-export type Proposal = Omit<ProposedCheck, 'isEssential'>;
+export type CheckProposal = Omit<ProposedCheck, 'isEssential'>;
 
 export type DraftQuestion = Scored & {
   text: string;

@@ -8,7 +8,7 @@ const FIRE: HandedItem = { kind: 'drill', title: 'Fire', identity: 'ours' };
 const HOST: HandedItem = { kind: 'drill', title: 'Host', identity: 'host' };
 const LESSON: HandedItem = { kind: 'lesson', title: 'Quorum' };
 
-type Given = Partial<{
+type AttemptInput = Partial<{
   score: number;
   passed: boolean;
   outcome: ResultCheck['outcome'];
@@ -19,7 +19,7 @@ type Given = Partial<{
 }>;
 
 /** The file always claims 100 points, and every check but that of a missing drill has a replay. */
-const attempt = (given: Given = {}, { title, identity } = FIRE) => {
+const attempt = (given: AttemptInput = {}, { title, identity } = FIRE) => {
   const { score = 100, passed = score >= 70, outcome = 'verified', sameAs = [], ...result } = given;
   return {
     result: {
@@ -127,7 +127,7 @@ it.each(DRILL_CELLS)(
   },
 );
 
-it.each<[Given, Partial<ReadyRule>, string]>([
+it.each<[AttemptInput, Partial<ReadyRule>, string]>([
   [{ score: 60 }, {}, 'Not passed'],
   [{ score: 84 }, { minScore: 90, attempt: 'first' }, '84 of 90 required points in the first attempt'],
   [{ attempts: 3 }, { attempt: 'first' }, 'The first attempt was not finished, or not handed in'],

@@ -3,7 +3,7 @@ import { HOUR, MINUTE, type SimMs } from '../../simulation/domain/units.ts';
 import { presentServices } from '../../simulation/engine/business/services/defined.ts';
 import { ofNamedService } from '../../simulation/replay/conditions/service-readings.ts';
 import type { DrillRun } from '../drill/run.ts';
-import type { Proposal } from '../model/draft.ts';
+import type { CheckProposal } from '../model/draft.ts';
 
 const MAX_SERVICES = 12;
 const MAX_TICKED = 3;
@@ -15,14 +15,19 @@ const withSpare = (ms: SimMs): SimMs => {
   return Math.ceil((ms + Math.max(SPARE.ms, ms * SPARE.share)) / step) * step;
 };
 
-const checksOf = (service: string, solution: DrillRun, idle: DrillRun): Proposal[] => {
+const checksOf = (service: string, solution: DrillRun, idle: DrillRun): CheckProposal[] => {
   const [solved, left] = [solution, idle].map(({ world, tally }) => ofNamedService(world, tally, service));
   // The figures of a service that stays down only reflect the length of the drill.
   if (!solved?.available() || !left) return [];
   const [downtime, lost] = [solved.downtime(), solved.workLost()];
   if (downtime === 0 && lost === 0 && left.available()) return [];
   const common = { service, fixed: null, isOn: false };
-  const limit = (field: 'downtime' | 'workLost', text: string, reached: SimMs, value: SimMs): Proposal => ({
+  const limit = (
+    field: 'downtime' | 'workLost',
+    text: string,
+    reached: SimMs,
+    value: SimMs,
+  ): CheckProposal => ({
     ...common,
     id: `${field} of ${service}`,
     kind: 'limit',
@@ -30,7 +35,7 @@ const checksOf = (service: string, solution: DrillRun, idle: DrillRun): Proposal
     conditions: [{ service }],
     figure: { field, value, reached, isEdited: false },
   });
-  const goal: Proposal = {
+  const goal: CheckProposal = {
     ...common,
     id: `service ${service}`,
     kind: 'goal',
@@ -51,11 +56,11 @@ const checksOf = (service: string, solution: DrillRun, idle: DrillRun): Proposal
  * Services come in their order of recovery. The first ones are ticked only after a disaster: in other drills, the checks
  * of the virtual machines already cover them.
  */
-export const serviceChecksOf = (solution: DrillRun, idle: DrillRun, isDisaster: boolean): Proposal[] =>
+export const serviceChecksOf = (solution: DrillRun, idle: DrillRun, isDisaster: boolean): CheckProposal[] =>
   presentServices(solution.world)
     .map(({ name }) => checksOf(name, solution, idle))
     .filter((checks) => checks.length > 0)
     .slice(0, MAX_SERVICES)
-    .flatMap((checks, place) =>
-      checks.map((check) => ({ ...check, isOn: isDisaster && place < MAX_TICKED })),
+    .flatMap((checks, index) =>
+      checks.map((check) => ({ ...check, isOn: isDisaster && index < MAX_TICKED })),
     );

@@ -2,7 +2,7 @@
 import type { Condition } from '../../simulation/domain/replay/condition.ts';
 import {
   type LimitFigure,
-  type Proposal,
+  type CheckProposal,
   type ProposedCheck,
   type RecordedDraft,
   type RecordedMove,
@@ -39,7 +39,7 @@ const roundedUp = (ms: SimMs, step: SimMs): SimMs => Math.ceil(ms / step) * step
  * States come first, because they are reached whichever way a learner takes. Only the first kind is selected by
  * default.
  */
-const goalsOf = (solution: DrillRun, idle: DrillRun): Proposal[] =>
+const goalsOf = (solution: DrillRun, idle: DrillRun): CheckProposal[] =>
   [
     statesOf(solution, idle),
     extraRepairsOf(solution, idle, 'The right repair was requested'),
@@ -48,14 +48,18 @@ const goalsOf = (solution: DrillRun, idle: DrillRun): Proposal[] =>
   ]
     .filter((signs) => signs.length > 0)
     .flatMap((signs, kind) =>
-      signs.map(({ text, conditions }, index): Proposal => {
+      signs.map(({ text, conditions }, index): CheckProposal => {
         const isOn = kind === 0 && index < MAX_TICKED;
         return { id: text, kind: 'goal', text, conditions, figure: null, fixed: null, isOn };
       }),
     )
     .slice(0, MAX_GOALS);
 
-const limit = (text: string, conditions: Condition[], figure: Omit<LimitFigure, 'isEdited'>): Proposal => ({
+const limit = (
+  text: string,
+  conditions: Condition[],
+  figure: Omit<LimitFigure, 'isEdited'>,
+): CheckProposal => ({
   id: figure.field,
   kind: 'limit',
   text,
@@ -66,7 +70,7 @@ const limit = (text: string, conditions: Condition[], figure: Omit<LimitFigure, 
 });
 
 /** Virtual machines that the solution leaves down do not count, because their downtime lasts to the end. */
-const downtimeLimit = (solution: DrillRun, idle: DrillRun): Proposal[] => {
+const downtimeLimit = (solution: DrillRun, idle: DrillRun): CheckProposal[] => {
   const { world, tally } = solution;
   const vms = Object.values(world.vms);
   const longest = (vm: (typeof vms)[number]) => sumsOf(world, tally, [vm]).longest;
@@ -85,7 +89,7 @@ const downtimeLimit = (solution: DrillRun, idle: DrillRun): Proposal[] => {
   return [limit(text, conditions, { field: 'longest', value, reached })];
 };
 
-const limitsOf = (solution: DrillRun, idle: DrillRun): Proposal[] => {
+const limitsOf = (solution: DrillRun, idle: DrillRun): CheckProposal[] => {
   const lost = runTotalOf(solution, 'lostMemory');
   const steps = solution.tally.orders.size;
   const unavailable = Object.values(solution.world.vms).filter((vm) => !isServing(vm)).length;
@@ -121,10 +125,10 @@ const limitsOf = (solution: DrillRun, idle: DrillRun): Proposal[] => {
 };
 
 /** A learner who is slower than the trainer has still done the job. */
-const isAboutSpeed = ({ figure }: Proposal): boolean =>
+const isAboutSpeed = ({ figure }: CheckProposal): boolean =>
   figure !== null && figure.field !== 'lostMemory' && figure.field !== 'workLost';
 
-const withChoices = (proposed: Proposal, earlier: ProposedCheck | undefined): Proposal => {
+const withChoices = (proposed: CheckProposal, earlier: ProposedCheck | undefined): CheckProposal => {
   if (!earlier) return proposed;
   const { isOn, fixed, figure: typed } = earlier;
   const { figure } = proposed;

@@ -64,7 +64,7 @@ const drillOf = (setup: Scenario, played: Played): DrawnDisaster => {
       next: 'Choose Watch it instead.',
     };
   const scenario = { ...scenarioFor(setup, strike.failure), untilMs };
-  const { hidden, repairs, moves, words, run } = solutionOf(scenario, played, takeoverMs);
+  const { hidden, repairs, moves, stepTexts, run } = solutionOf(scenario, played, takeoverMs);
   const services = rows.map(({ name, allowed }) => ({
     name,
     allowed: allowed[strike.failure],
@@ -87,7 +87,7 @@ const drillOf = (setup: Scenario, played: Played): DrawnDisaster => {
         solution: moves.map((move) =>
           'do' in move ? actionIn(move) : { ...move, at: formatFileDuration(move.at) },
         ),
-        steps: words,
+        steps: stepTexts,
       },
     ],
     debrief: DEBRIEF,

@@ -16,7 +16,7 @@ import type { StagedFailure } from '../../../simulation/replay/play/failures/sta
 import { namedAction } from '../../../simulation/replay/play/named-action.ts';
 import { openRun } from '../run.ts';
 
-/** So many of the longest names fit into a step of a drill file. */
+/** The number of names that fit into one step of a drill file, even if all have the maximum length. */
 const NAMES_IN_STEP = 6;
 
 const VERBS: Partial<Record<string, string>> = {
@@ -25,8 +25,8 @@ const VERBS: Partial<Record<string, string>> = {
   installAnew: 'Reinstall',
 };
 
-/** Unlike the console's plan, the words name every machine, because the learner takes the steps by hand. */
-const wordsOf = (
+/** Unlike the console's plan, these texts name every machine, because the learner takes the steps by hand. */
+const stepTextsOf = (
   world: World,
   steps: readonly PlanStep[],
   { failsAt, takeoverMs }: Record<'failsAt' | 'takeoverMs', SimMs>,
@@ -52,11 +52,11 @@ export const solutionOf = (
   const named = (step: PlanStep) => timedActionOf(step, nameIn(before));
   const actions = steps.filter(({ name }) => name !== 'healFault');
   const heals = steps.filter(({ name }) => name === 'healFault');
-  const mended = heals.find((step) => sameFault(step.fault!, fault));
+  const hostHeal = heals.find((step) => sameFault(step.fault!, fault));
   const hidden = [
     namedAction(before, { at: failsAt, name: 'injectFault', args: { fault } }),
     // The runbook also ends the faults that an import found, which are not the learner's task.
-    ...heals.filter((step) => step !== mended).map(named),
+    ...heals.filter((step) => step !== hostHeal).map(named),
   ];
   const repair: DrillRepair = {
     id: 'host',
@@ -64,7 +64,7 @@ export const solutionOf = (
     takes: Math.max(SECOND, recoveryTime(before.money, 'repairHost')),
     heals: { fault: 'nodePowerLoss', host: strike.subject! },
   };
-  const requests = mended ? [{ at: takeoverMs, repair: repair.id }] : [];
+  const requests = hostHeal ? [{ at: takeoverMs, repair: repair.id }] : [];
   const run = openRun(
     {
       scenario: { ...scenario, orders: [...scenario.orders, ...hidden] },
@@ -75,16 +75,16 @@ export const solutionOf = (
     [],
   );
   run.catchUp({ actions: actions.map(named), repairs: requests }, scenario.untilMs);
-  const words = [
-    ...(mended ? [`At once: Request the repair of ${strike.subject}.`] : []),
-    ...wordsOf(before, actions, { failsAt, takeoverMs }),
+  const texts = [
+    ...(hostHeal ? [`At once: Request the repair of ${strike.subject}.`] : []),
+    ...stepTextsOf(before, actions, { failsAt, takeoverMs }),
   ];
   return {
     hidden,
     repairs: strike.failure === 'host' ? [repair] : [],
     moves: [...requests, ...actions.map(named)],
-    words:
-      words.length > 0 ? words : ['The cluster recovers automatically. Check that every service is back.'],
+    stepTexts:
+      texts.length > 0 ? texts : ['The cluster recovers automatically. Check that every service is back.'],
     run,
   };
 };

@@ -11,7 +11,7 @@ import { offersWith } from './offers.ts';
 import { useAgendaDraft } from './use-agenda-draft.ts';
 
 /** Adds the drills to My drills, where Results finds them. Returns whether the browser has stored all. */
-const keepDrills = async (file: AgendaFile): Promise<boolean> => {
+const saveDrills = async (file: AgendaFile): Promise<boolean> => {
   const read = await askTrainer('readAgenda', [jsonBlob(file)]);
   if (!read.ok) return false;
   const stored: boolean[] = [];
@@ -20,7 +20,7 @@ const keepDrills = async (file: AgendaFile): Promise<boolean> => {
   return stored.every((isStored) => isStored && !globalThis.heldWrites?.mustHold());
 };
 
-const NOT_KEPT = {
+const NOT_STORED = {
   kind: 'error',
   title: 'This browser has not stored the drills of the agenda',
   text: 'Results needs them to check what your learners hand in.',
@@ -35,9 +35,9 @@ export function NewAgenda({ files, isForSetup = false, onClose }: NewAgendaProps
   const notify = useNotify();
   const { file } = editing.draft;
   const onSend = () =>
-    void keepDrills(file)
+    void saveDrills(file)
       .catch(() => false)
-      .then((isKept) => isKept || notify(NOT_KEPT));
+      .then((isStored) => isStored || notify(NOT_STORED));
   return (
     <AgendaDialog
       {...editing}

@@ -28,7 +28,7 @@ export const useAgendaDraft = (files: LazyFiles, isForSetup: boolean): AgendaEdi
     setReplaced(before.file.items.length > 0 ? before : null);
     change(next);
   };
-  const follow = (act: Work) => {
+  const start = (act: Work) => {
     const { signal } = (running.current = new AbortController());
     void act(signal)
       .catch(({ message }: Error) => !signal.aborted && setProblem(message))
@@ -37,14 +37,14 @@ export const useAgendaDraft = (files: LazyFiles, isForSetup: boolean): AgendaEdi
   const run = (first: AgendaWork, act: Work) => {
     setProblem(null);
     setWork(first);
-    follow(act);
+    start(act);
   };
   const ownSetup = async () => (await files()).exercises.ownScenario();
   const make = async (before: AgendaDraft, signal: AbortSignal) =>
     replace(before, await askTrainer('agendaFor', [await ownSetup()], { signal, onProgress: setWork }));
 
   const open = useEffectEvent(() =>
-    follow(async (signal) => {
+    start(async (signal) => {
       const stored = await loadAgendaDraft();
       setDraft(stored);
       if (isForSetup && deltaOf(stored.file.datacenter, toFile(await ownSetup()))) await make(stored, signal);

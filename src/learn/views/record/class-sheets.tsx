@@ -11,7 +11,7 @@ import {
   type JudgedLearner,
 } from '../../model/readiness.ts';
 import { handedInOf, remarkOn, scoreOf } from './learner-sheets.tsx';
-import { Facts, Grounds, sheetsOf, Signature, type Sheet } from './sheet.tsx';
+import { Facts, Grounds, sheetsOf, Signature, type RecordSheet } from './sheet.tsx';
 
 const PER_SHEET = { signatures: 15, scores: 20, items: 20 };
 
@@ -59,7 +59,7 @@ function Scores({
   return (
     <>
       <div className="record-scores">
-        <Table head={['Item', ...columns.map((_, place) => String(from + place))]}>
+        <Table head={['Item', ...columns.map((_, index) => String(from + index))]}>
           {learners.map((learner) => (
             <tr key={learner.key}>
               <th scope="row">{learner.name}</th>
@@ -82,7 +82,7 @@ function Scores({
 const KEY =
   'A frame marks what misses the rule. C: lesson completed. W: watched. –: not done, or no verified score that counts. Empty: not on the agenda.';
 
-const sheetsOfAgenda = (learners: JudgedLearner[], rule: string): Sheet[] => {
+const sheetsOfAgenda = (learners: JudgedLearner[], rule: string): RecordSheet[] => {
   const agenda = agendaNamesOf(learners[0]);
   const named = agenda && <span data-private>{agenda}</span>;
   const items = learners.flatMap((learner) => learner.items);
@@ -108,15 +108,15 @@ const sheetsOfAgenda = (learners: JudgedLearner[], rule: string): Sheet[] => {
       ),
     })),
     ...sheetsOf(learners, PER_SHEET.scores).flatMap((shown) =>
-      sheetsOf(columns, PER_SHEET.items).map((some, place) => ({
+      sheetsOf(columns, PER_SHEET.items).map((some, index) => ({
         headline: 'Scores',
         detail: KEY,
-        body: <Scores learners={shown} columns={some} from={1 + place * PER_SHEET.items} />,
+        body: <Scores learners={shown} columns={some} from={1 + index * PER_SHEET.items} />,
       })),
     ),
   ];
 };
 
 /** Each agenda has its own sheets, so that nobody signs under the datacenter of another. */
-export const classSheets = (learners: readonly JudgedLearner[], rule: string): Sheet[] =>
+export const classSheets = (learners: readonly JudgedLearner[], rule: string): RecordSheet[] =>
   [...Map.groupBy(learners, agendaNamesOf).values()].flatMap((group) => sheetsOfAgenda(group, rule));

@@ -7,7 +7,7 @@ import { agendaNamesOf, realTitleOf, type JudgedItem, type JudgedLearner } from 
 import { LESSON_STATES } from '../../model/result.ts';
 import { localTime } from '../trainer/local-time.ts';
 import { serviceSheets } from './service-sheets.tsx';
-import { Facts, Grounds, sheetsOf, Signature, type Sheet } from './sheet.tsx';
+import { Facts, Grounds, sheetsOf, Signature, type RecordSheet } from './sheet.tsx';
 
 const ITEMS = { first: 20, further: 32 };
 
@@ -44,15 +44,15 @@ function Items({ items }: { items: JudgedItem[] }) {
   return (
     <div className="record-items">
       <Table head={['Exercised', 'Datacenter', 'Score', 'Result']}>
-        {items.map((item, place) => (
-          <Item key={place} item={item} />
+        {items.map((item, index) => (
+          <Item key={index} item={item} />
         ))}
       </Table>
     </div>
   );
 }
 
-const leadOf = ({ name, verdict, missing, items }: JudgedLearner): Omit<Sheet, 'body'> => {
+const leadOf = ({ name, verdict, missing, items }: JudgedLearner): Omit<RecordSheet, 'body'> => {
   const total = items.filter(({ isCounted }) => isCounted).length;
   if (verdict === 'unjudged') return { headline: `${name} was not judged.`, detail: `${missing[0]}.` };
   return verdict === 'ready'
@@ -69,7 +69,7 @@ export const remarkOn = ({ results }: JudgedLearner): string => {
   return failed > 0 ? `${formatQuantity(failed, 'attempt')} failed the check.` : '';
 };
 
-export const learnerSheets = (learner: JudgedLearner, rule: string): Sheet[] => {
+export const learnerSheets = (learner: JudgedLearner, rule: string): RecordSheet[] => {
   const [first, ...further] = sheetsOf(learner.items, ITEMS.further, ITEMS.first);
   const agenda = agendaNamesOf(learner);
   const signed = (

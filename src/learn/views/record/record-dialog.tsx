@@ -13,18 +13,18 @@ import type { JudgedLearner } from '../../model/readiness.ts';
 import { ruleText, type ReadyRule } from '../../model/ready-rule.ts';
 import { classSheets } from './class-sheets.tsx';
 import { learnerSheets } from './learner-sheets.tsx';
-import type { Sheet } from './sheet.tsx';
+import type { RecordSheet } from './sheet.tsx';
 import './record.css';
 
 const TITLE = 'Exercise record';
 
 /** Every sheet says that it is no real test, because any of them can be shown alone. */
-function Sheets({ subject, sheets }: { subject: string; sheets: Sheet[] }) {
-  return sheets.map(({ headline, detail, body }, place) => (
+function Sheets({ subject, sheets }: { subject: string; sheets: RecordSheet[] }) {
+  return sheets.map(({ headline, detail, body }, index) => (
     <PaperPage
-      key={place}
+      key={index}
       title={TITLE}
-      label={`${subject}, page ${place + 1}`}
+      label={`${subject}, page ${index + 1}`}
       subject={subject}
       headline={headline}
       detail={detail}
@@ -34,7 +34,7 @@ function Sheets({ subject, sheets }: { subject: string; sheets: Sheet[] }) {
         were restored. Only a real test shows that the backups work.
       </p>
       {body}
-      <Footer page={place + 1} pages={sheets.length}>
+      <Footer page={index + 1} pages={sheets.length}>
         Simulated by Failover Lab. This is practice, not a secure exam.
       </Footer>
     </PaperPage>

@@ -4,7 +4,7 @@ import { formatDuration } from '../../../lib/format/format.ts';
 import { attemptDowntimeText } from '../../../simulation/domain/exercise/attempt.ts';
 import type { SimMs } from '../../../simulation/domain/units.ts';
 import { realTitleOf, type JudgedItem, type JudgedLearner } from '../../model/readiness.ts';
-import { sheetsOf, type Sheet } from './sheet.tsx';
+import { sheetsOf, type RecordSheet } from './sheet.tsx';
 
 const ROWS = 28;
 
@@ -14,7 +14,7 @@ const lossText = (ms: SimMs | null) => (ms === null ? 'All' : ms === 0 ? 'None' 
 const headingOf = (item: JudgedItem): string =>
   `${realTitleOf(item)} (failure at ${item.attempt!.check.played!.failureTime})`;
 
-export const serviceSheets = ({ name, items }: JudgedLearner): Sheet[] => {
+export const serviceSheets = ({ name, items }: JudgedLearner): RecordSheet[] => {
   const rows = items.flatMap((item) =>
     item.attempt?.check.outcome === 'verified'
       ? (item.attempt.check.played?.services ?? []).map((service) => ({ item, service }))
@@ -27,8 +27,8 @@ export const serviceSheets = ({ name, items }: JudgedLearner): Sheet[] => {
       "Simulated downtime and lost work in the attempt that counts, beside those of the drill's solution, its runbook.",
     body: Array.from(
       Map.groupBy(shown, ({ item }) => item),
-      ([item, some], place) => (
-        <div key={place} className="record-services">
+      ([item, some], index) => (
+        <div key={index} className="record-services">
           <Table head={[headingOf(item), 'Downtime', 'By the runbook', 'Work lost', 'By the runbook']}>
             {some.map(({ service: { name: service, downtimeMs, lostWorkMs, runbook } }) => (
               <tr key={service}>

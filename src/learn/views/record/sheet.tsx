@@ -1,12 +1,12 @@
 /** What all sheets of an exercise record share. */
 import type { ReactNode } from 'react';
 
-export type Sheet = { headline: string; detail: string; body: ReactNode };
+export type RecordSheet = { headline: string; detail: string; body: ReactNode };
 
 /** Splits a list among sheets. The first sheet, which may have less room, exists even for an empty list. */
 export const sheetsOf = <T,>(list: readonly T[], size: number, first = size): T[][] => [
   list.slice(0, first),
-  ...Map.groupBy(list.slice(first), (_, place) => Math.floor(place / size)).values(),
+  ...Map.groupBy(list.slice(first), (_, index) => Math.floor(index / size)).values(),
 ];
 
 /** Labels and texts, one pair to a line. Pairs without a text are left out. */

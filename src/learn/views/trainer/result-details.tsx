@@ -67,8 +67,8 @@ export function ResultDetails({
       </div>
       {learner.missing.length > 0 && (
         <ul className="trainer-missing" aria-label="Missing">
-          {learner.missing.map((text, place) => (
-            <li key={place}>{text}</li>
+          {learner.missing.map((text, index) => (
+            <li key={index}>{text}</li>
           ))}
         </ul>
       )}

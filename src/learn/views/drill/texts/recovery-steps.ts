@@ -10,6 +10,7 @@ import type { DatacenterState } from '../../../../console/store/datacenter-store
 import { stableValue } from '../../../../console/store/memo/stable-rows.ts';
 import { useDerived } from '../../../../console/store/selectors/rows.ts';
 import type { Action } from '../../../../console/ui/menus/action.ts';
+import { compareTexts } from '../../../../console/ui/text/natural-order.ts';
 import {
   activeDisastersIn,
   lostMachinesIn,
@@ -22,19 +23,19 @@ import {
 import { inRanges } from './request-actions.ts';
 import { runningDrillIn } from './requests.ts';
 
-/** From so many machines on, the list is divided, and those of a service can be chosen together. */
+/** With this many machines or more, the list is divided, and those of a service can be chosen together. */
 const MANY = 17;
 
 type Named = { id: VmId; name: string };
 
-const byName = (a: { name: string }, b: { name: string }) =>
-  a.name.localeCompare(b.name, 'en', { numeric: true });
+const byName = (a: { name: string }, b: { name: string }) => compareTexts(a.name, b.name);
 
 const stepsIn = (state: DatacenterState) => {
   const disaster = runningDrillIn(state)?.disaster;
   if (!disaster) return null;
   const { tables } = state;
-  const isBlocked = activeDisastersIn(state).some(({ attack }) => attack?.containedAt === null);
+  const active = activeDisastersIn(state);
+  const isBlocked = active.some(({ attack }) => attack?.containedAt === null);
   const down = [...tables.vms.values()]
     .filter((vm) => !isBlocked && !isServing(vm) && !isStarting(vm) && !vm.testOf)
     .sort(byName);
@@ -46,12 +47,11 @@ const stepsIn = (state: DatacenterState) => {
   const withoutReplica = new Set(machinesWhere(lost, ({ way }) => way !== 'failover'));
   const jobs = nextRecoveryEntries(tables);
   // While their storage is destroyed, volumes fail whatever is done.
-  const volumes = [...tables.groups.values()]
+  const volumes = (active.length > 0 ? [] : [...tables.groups.values()])
     .filter(
       ({ kind, resources }) =>
         kind !== 'vm' && resources.some((id) => tables.resources.get(id)?.state === 'Failed'),
     )
-    .filter(() => activeDisastersIn(state).length === 0)
     .map(({ id, name }) => ({ id, name }));
   return {
     jobs,
@@ -156,7 +156,7 @@ export const recoveryMenuOf = (steps: RecoverySteps, tools: RecoveryTools): Acti
     ...submenu('Fail over', steps.failOver, (vms) => failOver(steps, tools, vms)),
     ...queue('restoreMachines'),
     ...queue('installAnew'),
-  ].toSorted((a, b) => a.label.localeCompare(b.label, 'en'));
+  ].toSorted((a, b) => compareTexts(a.label, b.label));
   return actions.length > 0
     ? actions
     : [{ id: 'none', label: 'No step to take', disabled: 'Nothing can be started now.' }];

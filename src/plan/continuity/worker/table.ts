@@ -2,7 +2,6 @@
 import { sumOf } from '../../../lib/format/numbers.ts';
 import { moneyOf } from '../../../simulation/domain/business-figures/figures.ts';
 import { FAILURE_KINDS, type FailureKind } from '../../../simulation/domain/runbook/runbook.ts';
-import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { backupMB } from '../../../simulation/engine/manage/backup/work.ts';
 import { decidingAssumptions } from '../model/assumptions.ts';

@@ -139,7 +139,9 @@ const seat = z.strictObject({
 });
 
 const disaster = z.strictObject({
-  failure: oneOf(FAILURE_KINDS).meta({ description: 'Its kind, which selects the own steps of the runbook' }),
+  failure: oneOf(FAILURE_KINDS).meta({
+    description: 'Its kind, which selects your own steps in the runbook',
+  }),
   at: duration.meta({ description: 'When it strikes. The downtime of services counts from then' }),
   runbook: z.boolean().default(true).meta({ description: 'The learner may read the "steps" of the variant' }),
 });

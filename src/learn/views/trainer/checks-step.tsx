@@ -18,10 +18,10 @@ const sectionOf = ({ kind, service }: ProposedCheck) => (service === undefined ?
 
 const FIGURES: Record<LimitFigure['field'], { label: string; unit: string; factor: number }> = {
   longest: { label: 'Longest downtime in seconds', unit: 's', factor: SECOND },
-  downtime: { label: 'Most downtime in minutes', unit: 'min', factor: MINUTE },
-  workLost: { label: 'Most lost work in minutes', unit: 'min', factor: MINUTE },
-  lostMemory: { label: 'Most losses of memory', unit: 'times', factor: 1 },
-  count: { label: 'Most actions and repairs', unit: 'at most', factor: 1 },
+  downtime: { label: 'Maximum downtime in minutes', unit: 'min', factor: MINUTE },
+  workLost: { label: 'Maximum lost work in minutes', unit: 'min', factor: MINUTE },
+  lostMemory: { label: 'Maximum losses of memory', unit: 'times', factor: 1 },
+  count: { label: 'Maximum actions and repairs', unit: 'at most', factor: 1 },
 };
 
 type FigureFieldProps = {

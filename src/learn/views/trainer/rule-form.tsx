@@ -18,9 +18,9 @@ export function RuleForm({ rule, items, onChange }: RuleFormProps) {
       </summary>
       <div>
         <fieldset className="trainer-stack">
-          <legend>What it takes</legend>
+          <legend>Requirements</legend>
           <label>
-            Least score{' '}
+            Minimum score{' '}
             <select
               value={rule.minScore}
               onChange={({ target }) => change({ minScore: Number(target.value) })}

@@ -1,5 +1,6 @@
 /** Finds work that the console shows in progress. It reads only this window's state, so it reveals nothing hidden. */
 import { timeLeftMs, type CountdownTable } from '../../../../simulation/domain/machines/countdown.ts';
+import { isStarting } from '../../../../simulation/domain/machines/vm-status.ts';
 import type { Host } from '../../../../simulation/domain/records/hardware.ts';
 import type { Vm } from '../../../../simulation/domain/records/virtual-machines.ts';
 import { MINUTE, SECOND, type SimMs } from '../../../../simulation/domain/units.ts';
@@ -24,10 +25,6 @@ const endOfHostStart = ({ power, node: id }: Host, { tables, at }: DatacenterSta
   // Without a running cluster, the node waits for quorum, which time alone may not bring.
   return tables.clusters.get(node.cluster)?.component ? nextLook(since, at) : null;
 };
-
-const isStarting = ({ phase }: Vm): boolean =>
-  phase.kind === 'starting' ||
-  (phase.kind === 'running' && ['booting', 'applicationStarting'].includes(phase.guest.kind));
 
 /** Returns the work that ends first: the start of a host or a virtual machine, or a job. */
 export const workInSight = (state: DatacenterState): WorkInSight | null => {

@@ -43,8 +43,8 @@ function Known(props: LessonSideProps & { id: LessonId; at: OpenLesson['place'] 
   const store = useStore();
   const guide = useMemo(() => createGuide(id, exercises, store), [id, exercises, store]);
   const idOf = (object?: string) => {
-    const { vms, hosts, clusters, luns } = store.getState().tables;
-    const all = [...vms.values(), ...hosts.values(), ...clusters.values(), ...luns.values()];
+    const { vms, hosts, clusters, luns, stores } = store.getState().tables;
+    const all = [vms, hosts, clusters, luns, stores].flatMap((table) => [...table.values()]);
     return all.find(({ name }) => name === object)?.id ?? null;
   };
   const connect = useConnect();

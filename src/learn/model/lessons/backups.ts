@@ -26,14 +26,14 @@ export const backupsThatSurvive: Lesson = {
       task: `Find out what the backup would survive.
 
 - Choose *Storage*, and then *Backups*.
-- Read *In a disaster* in the summary of *NAS*.`,
+- Choose *NAS*, and read *In a disaster* in its summary.`,
       onlyHere:
         'No backup program tells you this. Ask of each copy where it is, and whose password can delete it.',
       startsAt: OVERVIEW,
       command: null,
       solution: [],
       until: [{ all: true, unavailable: 0 }],
-      seenAt: BACKUPS,
+      seenAt: { ...BACKUPS, object: 'NAS' },
       watch: 'Read the summary.',
       result:
         'The NAS stands beside the cluster, and is always online. A fire destroys it, and ransomware deletes its backups. OLD is in another building, but in the same domain.',

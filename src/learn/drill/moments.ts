@@ -22,7 +22,7 @@ export type Moment = {
   at: SimMs;
   dueAt: SimMs;
   loss?: Loss;
-  /** What it cost a service after a disaster. */
+  /** What it cost after a disaster. */
   note?: string;
 };
 

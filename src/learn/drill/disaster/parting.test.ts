@@ -2,10 +2,12 @@ import { describe, expect, it } from 'vitest';
 import type { DrillMove } from '../../../simulation/domain/exercise/drill.ts';
 import { HOUR, MINUTE } from '../../../simulation/domain/units.ts';
 import { productDatacenter } from '../../../testing/datacenters/product-datacenters.ts';
-import { playMoves } from '../play.ts';
+import { drillRunOf, playMoves } from '../play.ts';
 import { readDrill } from '../read.ts';
 import { reviewOf } from '../review.ts';
+import { drillWithMachinesOff } from '../testing/machines-off.ts';
 import { disasterFile } from './disaster.ts';
+import { waitIn } from './wait.ts';
 
 const made = disasterFile(productDatacenter('wholesaler'), { failure: 'array', subject: 'SAN' });
 const read = readDrill(made.ok && made.file);
@@ -56,5 +58,32 @@ describe("given the wholesaler's destroyed array", () => {
     ];
     const { verdict } = playing((it) => (it.do === 'replaceHardware' ? [it, ...removal] : it));
     expect(verdict.missed).toMatchObject([{ reason: 'MON was removed.' }]);
+  });
+});
+
+describe('given machines that were off', () => {
+  const own = drillWithMachinesOff();
+  const [{ solution, steps }] = own.variants;
+  const inOrder = (change: (vms: string[]) => string[]) =>
+    (solution as Action[]).map((it) => (it.do === 'restoreMachines' ? { ...it, vms: change(it.vms) } : it));
+
+  it('then the runbook only counts them', () => {
+    expect(steps).toContain('Then: Restore 3 machines that were off.');
+    expect(steps.join()).not.toMatch(/FILE|MON|TEMP/);
+  });
+
+  it('when one is restored early, so that others stay down, then that restore is the mistake', () => {
+    // The hardware takes 48 h, the running machines 3 h, and FILE 5 h.
+    const short = { ...own, scenario: { ...own.scenario, untilMs: 53 * HOUR } };
+    const moves = inOrder((vms) => [...new Set(['RDS1', 'FILE', ...vms])]);
+    const { review } = reviewOf(short, playMoves(short, 0, moves, []));
+    expect(review.lead.text).toMatch(/^You restored FILE before /);
+    expect(review.flags).toMatchObject([{ text: 'Restore: FILE', note: '6 machines stay down' }]);
+  });
+
+  it('when they are restored first, then Skip does not stop at each', () => {
+    const run = drillRunOf(own, 0);
+    run.catchUp({ actions: inOrder((vms) => vms.toReversed()), repairs: [] }, 48.5 * HOUR);
+    expect(waitIn(own, run)!.to).toBeGreaterThan(54 * HOUR);
   });
 });

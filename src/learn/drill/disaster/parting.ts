@@ -1,6 +1,6 @@
 /**
- * Finds the step at which an attempt parts from the runbook: the first that costs a service time or work. Steps are
- * compared machine by machine, because the runbook orders with one action what a learner orders with many.
+ * Finds the step at which an attempt parts from the runbook: the first that costs time or work. Steps are compared
+ * machine by machine, because the runbook starts with one action what a learner starts with many.
  */
 import {
   type ComparedService,
@@ -8,6 +8,7 @@ import {
   excess,
 } from '../../../simulation/domain/exercise/attempt.ts';
 import { GRACE_MS, type Drill } from '../../../simulation/domain/exercise/drill.ts';
+import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
 import { spanText } from '../../../simulation/domain/targets/time-text.ts';
 import type { SimMs } from '../../../simulation/domain/units.ts';
 import { neededBy } from '../../../simulation/engine/answers/recovery/rebuild-order.ts';
@@ -44,6 +45,11 @@ const partsOf = ({ world }: DrillRun, steps: readonly ComparedStep[]): Part[] =>
     ];
   });
 
+const isUp = ({ world }: DrillRun, name: string): boolean => {
+  const vm = named(world, 'vms', name);
+  return vm !== undefined && isServing(vm);
+};
+
 const backAt = ({ world }: DrillRun, name: string): SimMs => {
   const vm = named(world, 'vms', name);
   return !vm || vm.outage ? Infinity : Math.max(0, ...vm.pastOutages.map(({ to }) => to ?? 0));
@@ -71,6 +77,25 @@ const awaitedBy = (service: ComparedService, parts: readonly Part[], solution: D
   });
 };
 
+/** `wanted` has the parts of the runbook that avoid the cost. */
+type Cost = { note?: string; wanted: Part[] };
+
+const serviceCostOf = (services: ComparedService[], parts: Part[], solution: DrillRun): Cost | undefined => {
+  const service = services
+    .filter(costText)
+    .toSorted((a, b) => a.runbook.downtimeMs! - b.runbook.downtimeMs!)
+    .at(0);
+  return service && { note: costText(service)!, wanted: awaitedBy(service, parts, solution) };
+};
+
+/** The cost outside all services: machines that stay down, and omitted steps such as the order of new hardware. */
+const otherCostOf = (run: DrillRun, solution: DrillRun, parts: Part[], omitted: Part[]): Cost => {
+  const ofDown = parts.filter(({ vm }) => vm && isUp(solution, vm) && !isUp(run, vm));
+  const down = [...new Set(ofDown.map(({ vm }) => vm))];
+  const note = down.length === 1 ? `${down[0]} stays down` : `${down.length} machines stay down`;
+  return { ...(down.length > 0 && { note }), wanted: [...omitted, ...ofDown] };
+};
+
 /** Returns undefined if no step of the runbook explains the lost points. */
 export const partingOf = (
   drill: Drill,
@@ -80,14 +105,15 @@ export const partingOf = (
 ): Moments | undefined => {
   const model = playSolution(drill, played.attempt.variant);
   const [own, all] = [partsOf(played.run, steps), partsOf(model.run, comparedStepsOf(drill, model))];
-  const service = services!
-    .filter(costText)
-    .toSorted((a, b) => a.runbook.downtimeMs! - b.runbook.downtimeMs!)
-    .at(0);
-  const wanted = service ? awaitedBy(service, all, model.run) : all;
   const finishedAt = played.attempt.finishedAt ?? Infinity;
   const twinOf = (part: Part, among = own) =>
     among.find(({ action, vm }) => action === part.action && vm === part.vm);
+  const omitted = all.filter((part) => !part.vm && !twinOf(part));
+  const { note, wanted } =
+    serviceCostOf(services!, all, model.run) ?? otherCostOf(played.run, model.run, all, omitted);
+  // The runbook takes these no later than the last wanted restore, so they delay nothing.
+  const lastRestore = wanted.findLast(({ action }) => action === 'restoreMachines');
+  const inTurn = all.slice(0, all.indexOf(lastRestore!) + 1);
   const mistake = ({ step }: Part, text: string): Moment => ({
     kind: 'taken',
     step,
@@ -109,15 +135,10 @@ export const partingOf = (
       const at = Math.min(step.at, finishedAt);
       return { kind: 'missing', step, at, dueAt: at };
     }
-    if (!service) return undefined;
     if (vm && backAt(played.run, vm) <= backAt(model.run, vm) + GRACE_MS) return undefined;
-    const ahead = all.slice(0, all.indexOf(part));
     const first = own
       .slice(0, own.indexOf(twin))
-      .find(
-        (it) =>
-          action === 'restoreMachines' && it.action === action && !twinOf(it, ahead) && !twinOf(it, wanted),
-      );
+      .find((it) => action === 'restoreMachines' && it.action === action && !twinOf(it, inTurn));
     if (first) return mistake(first, `You restored ${first.vm} before ${vm}.`);
     return delayOf(part) > GRACE_MS ? late(part) : undefined;
   };
@@ -134,9 +155,9 @@ export const partingOf = (
       .slice(0, 1)
       .filter((it) => delayOf(it) > 0)
       .map(late)[0];
-  const found = wanted.values().map(momentAt).find(Boolean) ?? (service && (otherCopy() ?? longestDelay()));
+  const found = wanted.values().map(momentAt).find(Boolean) ?? otherCopy() ?? longestDelay();
   if (!found) return undefined;
-  const moment = { ...found, ...(service && { note: costText(service)! }) };
+  const moment = { ...found, ...(note && { note }) };
   const retry = { at: Math.max(drill.takeoverMs, moment.dueAt), run: model.run, moves: [], losses: [] };
   return { all: [moment], fatal: passed ? undefined : moment, retry };
 };

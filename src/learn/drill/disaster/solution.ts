@@ -1,8 +1,10 @@
 /** Turns a played recovery into the solution of a drill, and replays it there. */
+import { formatQuantity } from '../../../lib/format/format.ts';
 import { recoveryTime } from '../../../simulation/domain/backup/recovery-times.ts';
 import { stagesOf } from '../../../simulation/domain/diagnosis/plan-text.ts';
 import type { DrillRepair } from '../../../simulation/domain/exercise/drill.ts';
 import { sameFault } from '../../../simulation/domain/faults.ts';
+import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
 import type { PlanStep } from '../../../simulation/domain/outages/recovery-plan.ts';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import { listed } from '../../../simulation/domain/text/listed.ts';
@@ -25,7 +27,7 @@ const VERBS: Partial<Record<string, string>> = {
   installAnew: 'Reinstall',
 };
 
-/** Unlike the console's plan, these texts name every machine, because the learner takes the steps by hand. */
+/** Unlike the console's plan, these texts name every running machine, because the learner takes the steps by hand. */
 const stepTextsOf = (
   world: World,
   steps: readonly PlanStep[],
@@ -35,13 +37,16 @@ const stepTextsOf = (
     const [{ at, name, args }] = alike;
     const when = at > takeoverMs ? `After ${spanText(at - failsAt)}` : 'At once';
     if (!VERBS[name]) return `${when}: ${text}.`;
-    const vms = alike.flatMap((it) => ('vms' in it.args ? it.args.vms : 'vm' in it.args ? it.args.vm : []));
+    const all = alike.flatMap((it) => ('vms' in it.args ? it.args.vms : 'vm' in it.args ? it.args.vm : []));
+    const vms = all.filter((vm) => isServing(world.vms[vm]));
     const point = 'point' in args && args.point > 0 ? ' to the last recovery point before the attack' : '';
-    return Array.from({ length: Math.ceil(vms.length / NAMES_IN_STEP) }, (_, i) => {
+    const texts = Array.from({ length: Math.ceil(vms.length / NAMES_IN_STEP) }, (_, i) => {
       const names = vms.slice(i * NAMES_IN_STEP, (i + 1) * NAMES_IN_STEP).map((vm) => world.vms[vm].name);
-      const list = name === 'restoreMachines' ? names.join(', then ') : listed(names, NAMES_IN_STEP);
-      return `${i > 0 ? 'Then' : when}: ${VERBS[name]} ${list}${point}.`;
+      return `${name === 'restoreMachines' ? names.join(', then ') : listed(names, NAMES_IN_STEP)}${point}`;
     });
+    const off = all.length - vms.length;
+    if (off > 0) texts.push(`${formatQuantity(off, 'machine')} that ${off === 1 ? 'was' : 'were'} off`);
+    return texts.map((list, i) => `${i > 0 ? 'Then' : when}: ${VERBS[name]} ${list}.`);
   });
 
 export const solutionOf = (

@@ -2,6 +2,7 @@
 import type { Wait } from '../../../simulation/domain/exercise/drill-forecast.ts';
 import { isStarting } from '../../../simulation/domain/machines/vm-status.ts';
 import type { SimMs } from '../../../simulation/domain/units.ts';
+import { leftOffIn } from '../../../simulation/engine/answers/recovery/disaster-play.ts';
 import { Rehearsal, TIMEOUT_MS } from '../../../simulation/engine/answers/recovery/rehearsal.ts';
 import { presentServices } from '../../../simulation/engine/business/services/defined.ts';
 import { allOf, readAll } from '../../../simulation/engine/kernel/small-tables.ts';
@@ -54,7 +55,7 @@ const stepTimesOf = ({ disaster, variants }: Drill): SimMs[] =>
     : [];
 
 const nextWait = (drill: Drill, { world, tally }: DrillRun): Wait | undefined => {
-  const play = new Rehearsal(world, new Set());
+  const play = new Rehearsal(world, new Set(leftOffIn(world)));
   const soon = world.now + TIMEOUT_MS;
   const [short, long, down] = [shortWorkIn(world), longWorkIn(world), [...play.downWithFiles]];
   if (short)
@@ -74,9 +75,12 @@ const nextWait = (drill: Drill, { world, tally }: DrillRun): Wait | undefined =>
       return !down.includes(id) && actionFor(play.world, vm, blockerOf(play.world, vm)) !== null;
     });
   const hasJobEnded = () => !long.isSubsetOf(longWorkIn(play.world));
+  // The queue can continue with machines that were off.
+  const queued = [...play.down].filter((vm) => world.vms[vm].loss?.rebuild);
+  const isQueueBack = () => queued.length > 0 && queued.every((vm) => !play.down.has(vm));
   const workEnd = endOf(
     play,
-    () => hasJobEnded() || needsHelp() || down.some((vm) => !play.down.has(vm)),
+    () => hasJobEnded() || isQueueBack() || needsHelp() || down.some((vm) => !play.down.has(vm)),
     () => Math.max(world.now, recoveryEndsAt(play.world)) + TIMEOUT_MS,
   );
   // Users reconnect a while after the last machine of their service is back.

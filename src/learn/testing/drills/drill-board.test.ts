@@ -8,6 +8,8 @@ import { DRILLS } from '../../model/drills.ts';
 import type { DrillAction } from '../../../simulation/domain/exercise/exercise.ts';
 import { MINUTE, SECOND } from '../../../simulation/domain/units.ts';
 import { playSolution } from '../../drill/play.ts';
+import { drillWithMachinesOff } from '../../drill/testing/machines-off.ts';
+import { recoveryMenuOf, recoveryStepsIn } from '../../views/drill/texts/recovery-steps.ts';
 import { bundledDrill } from '../../drill/testing/drills.ts';
 import { sampleNight, TOURED_NIGHTS } from '../../drill/testing/nights.ts';
 import type { Action } from '../../../console/ui/menus/action.ts';
@@ -223,3 +225,16 @@ it.each([
     expect(first).toMatch(/Ping again.*fails the drill/);
   },
 );
+
+it('given a disaster, then the machines that were off have their own menu, and All restores only the others', async () => {
+  const { state } = await take(drillWithMachinesOff(), 0);
+  const menu = recoveryMenuOf(recoveryStepsIn(state())!, { run: () => {}, onOpen: () => {} } as never);
+  const entriesOf = (label: string) => menu.find((it) => it.label === label)!.items!.map((it) => it.label);
+  expect(entriesOf('Restore machines that were off')).toEqual([
+    'FILE',
+    'MON',
+    'TEMP',
+    'All 3, sorted by name',
+  ]);
+  expect(entriesOf('Restore from backup').at(-1)).toBe('All 11, sorted by name');
+});

@@ -30,7 +30,10 @@ type Named = { id: VmId; name: string };
 
 const byName = (a: { name: string }, b: { name: string }) => compareTexts(a.name, b.name);
 
-const stepsIn = (state: DatacenterState) => {
+/** Nobody waits for such a machine, and its restore would take time and space from those that were running. */
+const isLeftOff = ({ loss }: Vm): boolean => loss?.resumes === false;
+
+export const recoveryStepsIn = (state: DatacenterState) => {
   const disaster = runningDrillIn(state)?.disaster;
   if (!disaster) return null;
   const { tables } = state;
@@ -39,12 +42,14 @@ const stepsIn = (state: DatacenterState) => {
   const down = [...tables.vms.values()]
     .filter((vm) => !isBlocked && !isServing(vm) && !isStarting(vm) && !vm.testOf)
     .sort(byName);
-  const where = (test: (vm: Vm) => unknown): Named[] =>
-    down.filter(test).map(({ id, name }) => ({ id, name }));
+  const where = (test: (vm: Vm) => unknown, wasOff = false): Named[] =>
+    down.filter((vm) => isLeftOff(vm) === wasOff && test(vm)).map(({ id, name }) => ({ id, name }));
   const lacksFiles = (vm: Vm) => (vm.loss ? !vm.loss.rebuild : isEncrypted(vm));
   const lost = lostMachinesIn(state);
   const withoutCopy = new Set(machinesWhere(lost, ({ way }) => way === 'none' || way === 'install'));
   const withoutReplica = new Set(machinesWhere(lost, ({ way }) => way !== 'failover'));
+  const canRestore = (vm: Vm) => lacksFiles(vm) && !withoutCopy.has(vm.id);
+  const unordered = new Set(machinesWhere(lost, ({ step }) => step === 'unordered'));
   const jobs = nextRecoveryEntries(tables);
   // While their storage is destroyed, volumes fail whatever is done.
   const volumes = (active.length > 0 ? [] : [...tables.groups.values()])
@@ -60,23 +65,24 @@ const stepsIn = (state: DatacenterState) => {
       damage && site && replication && !replication.takenOver ? site : [],
     ),
     failOver: where(({ id, replica }) => replica && !replica.lastFailover && !withoutReplica.has(id)),
-    restoreMachines: where((vm) => lacksFiles(vm) && !withoutCopy.has(vm.id)),
+    restoreMachines: where(canRestore),
+    leftOff: where(canRestore, true),
     installAnew: where((vm) => lacksFiles(vm) && !appHoldsWork(vm.app)),
     services: disaster.services.toSorted(byName),
     /** After an attack, the newest recovery point may be encrypted, so a dialog asks for one. */
     asksForPoint: disaster.failure === 'ransomware',
     /** Whether a step that is needed can be taken now. */
-    isAnyOpen: jobs.length > 0 || (!isBlocked && lost.some(({ blocker }) => blocker.step === 'unordered')),
+    isAnyOpen: jobs.length > 0 || where(({ id }) => unordered.has(id)).length > 0,
   };
 };
 
-export type RecoverySteps = NonNullable<ReturnType<typeof stepsIn>>;
+export type RecoverySteps = NonNullable<ReturnType<typeof recoveryStepsIn>>;
 type FailoverDialog =
   | { kind: 'replicas'; replica: 'unplanned'; vms: VmId[] }
   | { kind: 'orders'; on: SiteId; command: 'failOverSite' };
 export type RecoveryTools = { run: RunAction; onOpen: (dialog: FailoverDialog) => void };
 
-const stableSteps = stableValue(stepsIn);
+const stableSteps = stableValue(recoveryStepsIn);
 /** Returns null unless the drill of a disaster is running. */
 export const useRecoverySteps = (): RecoverySteps | null => useDerived(stableSteps);
 
@@ -155,6 +161,9 @@ export const recoveryMenuOf = (steps: RecoverySteps, tools: RecoveryTools): Acti
     })),
     ...submenu('Fail over', steps.failOver, (vms) => failOver(steps, tools, vms)),
     ...queue('restoreMachines'),
+    ...submenu('Restore machines that were off', steps.leftOff, (vms) =>
+      tools.run('restoreMachines', { vms }),
+    ),
     ...queue('installAnew'),
   ].toSorted((a, b) => compareTexts(a.label, b.label));
   return actions.length > 0

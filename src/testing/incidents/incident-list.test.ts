@@ -195,6 +195,19 @@ it('given people who wait for a machine that is off, when a node fails, then one
   ]);
 });
 
+it('given a freeze of 3 s, when a planned move follows it, then the wait of the incident has both', () => {
+  const { engine, after, inject } = openDatacenter('reference');
+  const vm = vmNamed(engine, 'VM-SQL01');
+  inject({ kind: 'arrayDown', array: 'array:1' });
+  after(3 * SECOND);
+  expect(engine.order('healFault', { fault: 'fault:1' })).toMatchObject({ ok: true });
+  expect(engine.order('quickMigrate', { vm, to: 'host:4' })).toMatchObject({ ok: true });
+  after(10 * MINUTE);
+  const move = answer(engine, 'outages', {}).outages.find(({ planned }) => planned)!;
+  expect(move.from).toBe(3 * SECOND);
+  expect(answer(engine, 'currentIncident', {})?.waitMs).toBe(3 * SECOND + move.ms);
+});
+
 it('given a machine whose host loses power while it is saved, then it is down and not stopped on purpose', () => {
   const { engine, after, inject, explanations } = openDatacenter('reference');
   const vm = vmNamed(engine, 'VM-EX01');

@@ -41,7 +41,8 @@ const keysBehind = ({ interval, outage }: Disruption): string[] =>
 
 /**
  * Returns a function that finds the outages of an incident: those that held up work, and others of its kind that began
- * during it or have the same root cause, such as that of a guest cluster's passive node.
+ * during it or have the same root cause, such as that of a guest cluster's passive node. A machine that is part of it
+ * counts with every outage that began during it, or its downtime would be too short.
  */
 const outagesOfIncidentsIn = (world: World) => {
   const all = [...machineOutages(world).filter((it) => isCounted(world, it)), ...applicationOutages(world)];
@@ -51,10 +52,12 @@ const outagesOfIncidentsIn = (world: World) => {
     const behind = new Set(hindrances.flatMap(keysBehind).flatMap((key) => byKey.get(key) ?? []));
     const roots = new Set(Array.from(behind, rootOf));
     const overlaps = (it: MemberOutage) => (isOpen || it.from < to) && (it.to ?? Infinity) > from;
+    const isOfKind = (it: MemberOutage) =>
+      behind.has(it) ||
+      (it.planned === planned && overlaps(it) && (it.from >= from || roots.has(rootOf(it))));
+    const members = new Set(all.filter(isOfKind).map(memberOfOutage));
     return all.filter(
-      (it) =>
-        behind.has(it) ||
-        (it.planned === planned && overlaps(it) && (it.from >= from || roots.has(rootOf(it)))),
+      (it) => members.has(memberOfOutage(it)) && (isOfKind(it) || (it.from >= from && overlaps(it))),
     );
   };
 };
@@ -70,17 +73,11 @@ const waitOf = (world: World, own: readonly MemberOutage[]): SimMs => {
   return sumOf(open ? [open] : own, (it) => outageLengthOf(world, it));
 };
 
-/** Those that are still down come before those that are back, and failures before planned downtime. */
+/** Returns the longest wait among those that are still down, or else among all. Users wait for planned downtime, too. */
 const longestWait = (world: World, outages: readonly MemberOutage[]): SimMs => {
-  const open = outages.filter(isOpen);
-  const shown = open.length > 0 ? open : outages;
-  const isPlanned = shown.every(({ planned }) => planned);
-  const byMember = Map.groupBy(
-    outages.filter(({ planned }) => planned === isPlanned),
-    memberOfOutage,
-  );
-  return [...byMember.values()]
-    .filter((own) => open.length === 0 || own.some(isOpen))
+  const isOver = !outages.some(isOpen);
+  return [...Map.groupBy(outages, memberOfOutage).values()]
+    .filter((own) => isOver || own.some(isOpen))
     .reduce((longest, own) => Math.max(longest, waitOf(world, own)), 0);
 };
 

@@ -14,7 +14,7 @@ import { bundledDrill } from '../../drill/testing/drills.ts';
 import { sampleNight, TOURED_NIGHTS } from '../../drill/testing/nights.ts';
 import type { Action } from '../../../console/ui/menus/action.ts';
 import { nextStepOf } from '../../views/drill/texts/next-step.ts';
-import { allMenus, cardGroupsOn } from '../../views/drill/texts/request-actions.ts';
+import { allMenus, cardGroupsOn, inRanges } from '../../views/drill/texts/request-actions.ts';
 import { drillOffersIn, requestsOn, runningDrillIn } from '../../views/drill/texts/requests.ts';
 import { tagOn } from '../../views/drill/texts/tags.ts';
 import { drillWarningOf } from '../../views/drill/texts/warnings.ts';
@@ -237,4 +237,12 @@ it('given a disaster, then the machines that were off have their own menu, and A
     'All 3, sorted by name',
   ]);
   expect(entriesOf('Restore from backup').at(-1)).toBe('All 11, sorted by name');
+});
+
+it('given a list that is split into ranges, then its names are sorted, so that a range can be found', () => {
+  const names = Array.from({ length: 14 }, (_, i) => `VM${14 - i}`);
+  expect(inRanges(names.map((id) => ({ id, label: id }))).map(({ label }) => label)).toEqual([
+    'VM1 to VM12',
+    'VM13 to VM14',
+  ]);
 });

@@ -6,6 +6,7 @@ import { formatDuration } from '../../../../lib/format/format.ts';
 import { stableValue } from '../../../../console/store/memo/stable-rows.ts';
 import { useDerived } from '../../../../console/store/selectors/rows.ts';
 import type { Action } from '../../../../console/ui/menus/action.ts';
+import { compareTexts } from '../../../../console/ui/text/natural-order.ts';
 import {
   EVIDENCE_OBJECTS,
   evidenceRequest,
@@ -67,12 +68,13 @@ export const cardGroupsOn = (offers: DrillOffers, id: string, send: SendRequest)
   return groupsOf(evidence.map(entry), items.length > MAX_ON_CARD ? [all] : items, GUESS_PRICE);
 };
 
-/** Splits a long list of names into submenus, so that each fits into the window. */
+/** Sorts a long list of names, and splits it into submenus, so that each fits into the window. */
 export const inRanges = (items: readonly Action[]): readonly Action[] => {
   if (items.length <= MAX_IN_MENU) return items;
+  const sorted = items.toSorted((a, b) => compareTexts(a.label, b.label));
   const size = Math.max(MAX_IN_MENU, Math.ceil(items.length / MAX_IN_MENU));
   return Array.from({ length: Math.ceil(items.length / size) }, (_, i) => {
-    const some = items.slice(i * size, (i + 1) * size);
+    const some = sorted.slice(i * size, (i + 1) * size);
     const label = `${some[0].label} to ${some.at(-1)!.label}`;
     return some.length === 1 ? some[0] : { id: label, label, items: inRanges(some) };
   });

@@ -38,7 +38,9 @@ export function Topic({ title, isDangerous, link, children }: TopicProps) {
 
 const figuresText = ({ downtimeMs, lostWorkMs }: ServiceFigures): string => {
   if (lostWorkMs === null) return 'No copy';
-  const time = downtimeMs === null ? 'Still down' : downtimeMs === 0 ? 'No downtime' : spanText(downtimeMs);
+  // The lost work of a service that is down depends on the copy that it will get.
+  if (downtimeMs === null) return 'Still down';
+  const time = downtimeMs === 0 ? 'No downtime' : spanText(downtimeMs);
   return lostWorkMs > 0 ? `${time}, loses ${spanText(lostWorkMs)}` : time;
 };
 

@@ -2,8 +2,9 @@
 import { timeText } from '../../simulation/domain/text/clock-text.ts';
 import { attemptDowntimeText } from '../../simulation/domain/exercise/attempt.ts';
 import type { Criterion } from '../../simulation/domain/exercise/drill.ts';
-import { isActive } from '../../simulation/domain/machines/vm-status.ts';
+import { isActive, isServing } from '../../simulation/domain/machines/vm-status.ts';
 import { named } from '../../simulation/engine/checks/names.ts';
+import { allOf } from '../../simulation/engine/kernel/small-tables.ts';
 import { formatCount, formatMB, formatQuantity } from '../../lib/format/format.ts';
 import { shareOf, type Finding } from '../../simulation/replay/conditions/unmet.ts';
 import { machineWith } from './figures.ts';
@@ -67,7 +68,12 @@ const DESCRIBERS: Partial<Record<string, DescribeFinding>> = {
     if (soFar || named(run.world, 'vms', subject)) return '';
     return `${subject} lost ${found === Infinity ? 'all its' : found === 0 ? 'no' : `${spanText(Number(found))} of`} work`;
   },
-  unavailable: ({ found }) => `${machines(found)} ${verb(found, 'is', 'are')} unavailable`,
+  unavailable: (finding, { world }) => {
+    // Machines that were off all along have no outage. They are not counted if the check allows them.
+    const off = allOf(world.vms).filter((vm) => !isServing(vm) && vm.outage === null).length;
+    const count = Number(finding.found) - (shareOf({ ...finding, found: off }) === 1 ? off : 0);
+    return `${machines(count)} ${verb(count, 'is', 'are')} unavailable`;
+  },
   available: ({ subject, found }) => (found ? '' : `${subject} is unavailable`),
   exists: ({ subject, found }) => (found ? '' : `${subject} does not exist`),
   machines: ({ subject, found }) => `${machines(found)} ${verb(found, 'runs', 'run')} on ${subject}`,

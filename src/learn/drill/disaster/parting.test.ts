@@ -22,6 +22,10 @@ const playing = (change: (action: Action) => DrillMove | DrillMove[]) => {
   return reviewOf(drill, playMoves(drill, 0, moves, []));
 };
 
+/** Returns a copy, because the run of a solution is cached. */
+const endingAt = (untilMs: number, long: typeof drill) =>
+  structuredClone({ ...long, scenario: { ...long.scenario, untilMs } });
+
 describe("given the wholesaler's destroyed array", () => {
   it('when the hardware is ordered 3 h late, then that step is flagged, and costs Order entry those hours', () => {
     const { verdict, review } = playing((it) =>
@@ -61,6 +65,16 @@ describe("given the wholesaler's destroyed array", () => {
   });
 });
 
+it('given a drill that ends before its hardware arrives, when a failover is left out too, then that is the mistake', () => {
+  const short = endingAt(24 * HOUR, drill);
+  const moves = (drill.variants[0].solution as Action[]).filter(
+    (it) => it.do !== 'replaceHardware' && !(it.do === 'failOverVm' && it.vm === 'SCAN'),
+  );
+  expect(reviewOf(short, playMoves(short, 0, moves, [])).review.flags).toMatchObject([
+    { text: 'Left out: Unplanned failover: SCAN', note: 'Picking stays down' },
+  ]);
+});
+
 describe('given machines that were off', () => {
   const own = drillWithMachinesOff();
   const [{ solution, steps }] = own.variants;
@@ -74,11 +88,24 @@ describe('given machines that were off', () => {
 
   it('when one is restored early, so that others stay down, then that restore is the mistake', () => {
     // The hardware takes 48 h, the running machines 3 h, and FILE 5 h.
-    const short = { ...own, scenario: { ...own.scenario, untilMs: 53 * HOUR } };
+    const short = endingAt(53 * HOUR, own);
     const moves = inOrder((vms) => [...new Set(['RDS1', 'FILE', ...vms])]);
     const { review } = reviewOf(short, playMoves(short, 0, moves, []));
     expect(review.lead.text).toMatch(/^You restored FILE before /);
     expect(review.flags).toMatchObject([{ text: 'Restore: FILE', note: '6 machines stay down' }]);
+  });
+
+  it('when a machine is left out, then the verdict counts only that one as unavailable', () => {
+    const { verdict } = reviewOf(
+      own,
+      playMoves(
+        own,
+        0,
+        inOrder((vms) => vms.filter((vm) => vm !== 'PBX')),
+        [],
+      ),
+    );
+    expect(verdict.missed).toMatchObject([{ reason: 'Not reached. 1 virtual machine is unavailable.' }]);
   });
 
   it('when they are restored first, then Skip does not stop at each', () => {

@@ -69,7 +69,7 @@ const awaitedBy = (service: ComparedService, parts: readonly Part[], solution: D
   const at = tally.since.servicesAt + service.runbook.downtimeMs!;
   const needed = new Set(Array.from(neededBy(world).get(service.name)!, (vm) => world.vms[vm].name));
   const isReplaced = Object.values(world.jobs).some(
-    ({ kind, endedAt }) => kind === 'replaceHardware' && endedAt! <= at,
+    ({ kind, endedAt }) => kind === 'replaceHardware' && (endedAt ?? Infinity) <= at,
   );
   return parts.filter(({ action, vm, step }) => {
     if (vm) return needed.has(vm) && backAt(solution, vm) <= at;

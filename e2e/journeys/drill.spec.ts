@@ -73,7 +73,7 @@ test('given a drill, when it is solved with a hint and a reload, then nothing is
     await expect(panel).toContainText('The solution has ended.');
     expect(await replaced(page).count()).toBe(0);
     await button('Back to the debrief').click();
-    await page.getByRole('button', { name: 'Next: What a cluster is' }).waitFor();
+    await page.getByRole('button', { name: 'Next: Everything is green, and users are waiting' }).waitFor();
     await closeDebrief(page);
     await page.goto('./#/learn');
     await chooseTopic(page, 'Harder drills');

@@ -58,7 +58,8 @@ const lossOf = (
         x,
       },
     ];
-  if (takenOver.workLostMs === 0) return [{ texts: ['This move loses no work'], tone: 'good', x }];
+  if (takenOver.workLostMs === 0)
+    return [{ texts: ['This move loses no saved work', 'Loses no saved work'], tone: 'good', x }];
   const lost = `${formatDuration(takenOver.workLostMs)} of work lost`;
   const time = timeText(state.datacenter.startsAt, takenOver.currentTo).slice(0, 5);
   return [{ texts: [`Copy of ${time}: ${lost}`, lost], tone: 'error', x }];

@@ -17,7 +17,7 @@ export const SITES: Phrases = [
     (s) => s.count('share', 'fine') === 1 && s.all('[data-kind=side]')[0].textContent.includes('3 of 5'),
   ],
   [/users notice nothing|users work again|users wait up to/, (s) => s.users('working')],
-  [/no work is lost|loses no further work/, (s) => s.says('This move loses no work')],
+  [/no work is lost|loses no further work/, (s) => s.says('no saved work')],
   [
     /Site A is destroyed|a fire destroys Site A/,
     (s) => s.hosts('[data-cause=destroyed]').filter((host) => host.says('HV-A')).length === 2,

@@ -6,6 +6,7 @@ import { pastStopsOf, stopOf } from '../../../simulation/domain/outages/freezes.
 import type { MemoryTransfer } from '../../../console/view-models/picture/transfers.ts';
 import { isRestore } from '../../../simulation/domain/backup/backup.ts';
 import type { HostId } from '../../../simulation/domain/ids.ts';
+import type { SimMs } from '../../../simulation/domain/units.ts';
 import { bottomOf, centerOf, type Point } from '../../../console/view-models/layout/geometry.ts';
 import { LINE, wayDown } from './floor-plan.ts';
 import { passes, textWidth } from './geometry.ts';
@@ -58,20 +59,24 @@ const journeyOf = (machine: StageMachine, panel: PlacedPanel): Journey | null =>
   return { way, from: move.from, to: move.to, step: outage ? 'across' : 'done', lun: machine.vm.luns[0] };
 };
 
+const stoppedAt = ({ vm }: StageMachine): SimMs => (stopOf(vm) ?? pastStopsOf(vm).at(0))?.from ?? 0;
+
 /**
- * Returns one journey for each way and pair of hosts, those in progress first. With several rows of hosts, only memory
- * transfers are drawn.
+ * Returns one journey for each pair of hosts, those in progress first. All ways share one line, so only the newest is
+ * drawn. With several rows of hosts, only memory transfers are drawn.
  */
 const journeysIn = (panel: PlacedPanel): Journey[] => {
   const all = panel.machines
-    .flatMap((machine) => journeyOf(machine, panel) ?? [])
+    .flatMap((machine) => {
+      const journey = journeyOf(machine, panel);
+      return journey ? { ...journey, since: stoppedAt(machine) } : [];
+    })
     .filter(({ from, to, vm }) => cellOf(panel, from) && cellOf(panel, to) && (panel.plan.rows === 1 || vm))
     .toSorted((a, b) => Number(a.step === 'done') - Number(b.step === 'done'));
-  const isBusy = (way: Way) => all.some((one) => one.way === way && one.step !== 'done');
-  const shown = all.filter(({ way, step }) => step !== 'done' || way === 'restart' || !isBusy(way));
-  return [...Map.groupBy(shown, ({ way, from, to }) => `${way} ${from} ${to}`).values()].map(
-    ([first]) => first,
-  );
+  const current = all.filter(({ step }) => (step === 'done') === (all[0].step === 'done'));
+  const newest = current.toSorted((a, b) => b.since - a.since).at(0)?.way;
+  const shown = (newest === 'restart' ? all : current).filter(({ way }) => way === newest);
+  return [...Map.groupBy(shown, ({ from, to }) => `${from} ${to}`).values()].map(([first]) => first);
 };
 
 const drawn = (journey: Journey, panel: PlacedPanel, shelves: readonly ArrayBox[]) => {
@@ -131,7 +136,7 @@ const labelFor = (arrows: readonly Drawn[], isOneArray: boolean): StageLabel => 
   return { texts, tone: wires[0].tone, x };
 };
 
-/** Returns the arrows, and one label for each way. */
+/** Returns the arrows and their label. */
 export const journeysOf = (
   panel: PlacedPanel,
   shelves: readonly ArrayBox[],
@@ -140,7 +145,7 @@ export const journeysOf = (
   const isOneArray = panel.arrays.length === 1 && !panel.arrays[0].pool;
   return {
     wires: all.flatMap(({ wires }) => wires).toReversed(),
-    labels: Array.from(Map.groupBy(all, ({ way }) => way).values(), (arrows) => labelFor(arrows, isOneArray)),
+    labels: all.length > 0 ? [labelFor(all, isOneArray)] : [],
   };
 };
 

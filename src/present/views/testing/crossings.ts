@@ -56,6 +56,12 @@ const crosses = ({ points, disk }: Pick<Wire, 'points' | 'disk'>, { box, isOnLin
     return !isOnLine || (ends[0].y !== to.y && !ends.some((end) => contains(box, end)));
   });
 
+/** Journeys share one line, so the wire of a second way would pass behind the label of the first. */
+const sharedLinesIn = ({ wires }: DrawnPanel): string[] => {
+  const ways = new Set(wires.flatMap(({ way = '' }) => /^(?:quick|live|restart)/.exec(way) ?? []));
+  return ways.size > 1 ? [`${[...ways].join(' and ')} share a line`] : [];
+};
+
 export const crossingsIn = ({ panels, marks, rows, stores }: Drawing): string[] => {
   const labels = [
     ...panels.flatMap(labelsIn),
@@ -73,7 +79,10 @@ export const crossingsIn = ({ panels, marks, rows, stores }: Drawing): string[] 
       name: to ? 'waiting work' : 'work',
     })),
   ];
-  return wires.flatMap((wire) =>
-    labels.filter((label) => crosses(wire, label)).map(({ name }) => `${wire.name} crosses ${name}`),
-  );
+  return [
+    ...panels.flatMap(sharedLinesIn),
+    ...wires.flatMap((wire) =>
+      labels.filter((label) => crosses(wire, label)).map(({ name }) => `${wire.name} crosses ${name}`),
+    ),
+  ];
 };

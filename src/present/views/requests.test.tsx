@@ -1,8 +1,8 @@
 import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { afterEach, describe, expect, it, onTestFinished } from 'vitest';
 import { FAULT_CATALOGUE } from '../../simulation/domain/faults.ts';
-import { MINUTE } from '../../simulation/domain/units.ts';
-import { vmNamed } from '../../simulation/engine/testing/run.ts';
+import { MINUTE, SECOND } from '../../simulation/domain/units.ts';
+import { kill, vmNamed } from '../../simulation/engine/testing/run.ts';
 import { disconnect } from '../../console/store/window/connection.ts';
 import { productDatacenter } from '../../testing/datacenters/product-datacenters.ts';
 import { NoticesProvider, useNotify } from '../../console/ui/layout/notices.tsx';
@@ -193,4 +193,26 @@ describe('given a lost site', () => {
       'Stage',
     ]);
   });
+});
+
+it('given a running clock, however fast a failover plays, then the sentence is that of a stage opened at that instant', async () => {
+  const played = opened(productDatacenter('reference'));
+  const sentences = () =>
+    screen.getAllByRole('heading', { level: 1, hidden: true }).map((it) => it.textContent);
+  kill(played.engine, 'HVNODE02');
+  const seen = new Set<string>();
+  for (const seconds of [2, 7, 32, 80, 110, 160]) {
+    played.runUntil(seconds * SECOND);
+    const fresh = played.render(
+      <NoticesProvider>
+        <Presentation library={library} selected={null} onClose={() => {}} />
+      </NoticesProvider>,
+    );
+    await played.answered();
+    const [running, atOnce] = sentences();
+    expect(running).toBe(atOnce);
+    seen.add(running);
+    fresh.unmount();
+  }
+  expect(seen.size).toBeGreaterThan(3);
 });

@@ -2,7 +2,7 @@
 import { Fragment, type ReactNode } from 'react';
 import { useBusinessImpact, useWork } from '../../console/api-hooks/impact.ts';
 import type { BusinessImpact } from '../../simulation/domain/services/business-impact.ts';
-import { useDatacenter, useNow } from '../../console/store/hooks.tsx';
+import { useNow } from '../../console/store/hooks.tsx';
 import { StageFigures } from './figures.tsx';
 import { leadingFigures, leadingInStory } from './leading-figures.ts';
 import { Scenery } from './scenery.tsx';
@@ -11,7 +11,6 @@ import { isBoard, type TalkPosition } from './talk.ts';
 import { useCaption, type ShownFigure } from './use-caption.ts';
 import { useCard } from './use-card.tsx';
 import type { PresenterCommands } from './use-commands.ts';
-import { useHeldSentence } from './use-held-sentence.ts';
 import type { PresentationState } from './use-presentation.ts';
 import { wholeFigures } from '../../console/ui/text/whole-figures.ts';
 import './stage.css';
@@ -89,14 +88,7 @@ export function Stage({ show, commands, children }: StageProps) {
   const ofOpen = useBusinessImpact(position === null);
   const hasStoryCaption = position !== null && position.aside?.whatIf !== null;
   const live = useCaption(position === null, hasStoryCaption ? undefined : impactAt(position, ofOpen));
-  const isPlaying = useDatacenter(({ transport }) => transport.mode === 'playing');
-  const epoch = useDatacenter((state) => state.epoch);
-  const held = useHeldSentence(
-    live.sentence,
-    position ? !hasStoryCaption && position.isPlaying : isPlaying,
-    epoch,
-  );
-  const { sentence, figures } = hasStoryCaption ? storyCaption(position) : { ...live, sentence: held };
+  const { sentence, figures } = hasStoryCaption ? storyCaption(position) : live;
   const hasBoard = position !== null && isBoard(position.scene);
   const work = useWork(position === null);
   const now = useNow();

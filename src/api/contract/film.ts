@@ -15,7 +15,7 @@ const ways = z.object({
   hasLive: about(z.boolean(), 'Whether the version of its cluster can migrate live'),
 });
 
-const ending = incidentEndingSchema.pick({ parts: true, machine: true }).extend({
+const ending = incidentEndingSchema.pick({ parts: true, machine: true, afterServices: true }).extend({
   from: simMs,
   at: simMs,
   ms: about(z.int(), 'The sum of the parts'),

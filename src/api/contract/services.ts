@@ -155,6 +155,10 @@ export const incidentEndingSchema = z.object({
     z.object({ vm: vmId, from: simMs, ms: z.int() }).nullable(),
     'The outage of the virtual machine that this service waited for',
   ),
+  afterServices: about(
+    z.object({ vm: vmId, servicesMs: z.int() }),
+    'The machine that came back last, if the services did not wait for it, and the time after which those were back',
+  ).optional(),
 });
 const incident = z.object({
   from: about(simMs, 'When the first person waited or worked slowly'),

@@ -221,12 +221,28 @@ describe('the film of a recovery', () => {
       expect(opened.overviewHeadline(film).ending).toBeUndefined();
       reach(film.to);
       expect(opened.overviewHeadline(film)).toMatchObject({
-        sentence: expect.stringMatching(/^Everyone works again after \d+ d/),
+        sentence: expect.stringContaining(` after ${formatDuration(ms)}.`),
         ending: { ms },
       });
     },
   );
 });
+
+it.each([ATTACK, FIRE, ARRAY])(
+  'given $kind, when a machine without a service returns last, then the ending tells its time and that of the services',
+  (fault) => {
+    const opened = struck('wholesaler', fault, [CLOUD]);
+    const { film, reach } = recovering(opened);
+    reach(film.to);
+    const { from, returns, machine } = film.ending!;
+    const last = opened.state().tables.vms.get(machine!.vm)!;
+    const [ofServices, ofLast] = [returns!.at(-1)!.at, last.pastOutages[0].to!].map((at) =>
+      formatDuration(at - from),
+    );
+    const sentence = `Every service is back after ${ofServices}, and ${last.name} after ${ofLast}.`;
+    expect(opened.overviewHeadline(film).sentence).toBe(sentence);
+  },
+);
 
 it.each([ATTACK, FIRE, ARRAY])(
   'given $kind, when the plan restores machines, then its step names the most work that one of them then loses',

@@ -13,7 +13,7 @@ import type { DatacenterProblem } from '../problems/problem.ts';
 import type { Forms } from './forms.ts';
 
 /** What has ended: its duration, the parts that add up to it, and its cost. */
-export type Ending = Pick<FilmEnding, 'ms' | 'parts' | 'machine' | 'cost'>;
+export type Ending = Pick<FilmEnding, 'ms' | 'parts' | 'machine' | 'afterServices' | 'cost'>;
 
 export type HeadlineContext = {
   state: DatacenterState;

@@ -8,6 +8,8 @@ import {
 } from '../../../simulation/domain/services/business-impact.ts';
 import { MINUTE, type SimMs } from '../../../simulation/domain/units.ts';
 import { formatDuration, formatElapsed } from '../../../lib/format/format.ts';
+import { nameOfIn } from '../../store/name-of.ts';
+import { fitting, MAX_SENTENCE_LENGTH } from './forms.ts';
 import { incidentIn } from './period.ts';
 import type { Account, Ending, Headline, HeadlineContext } from './situation.ts';
 
@@ -59,10 +61,18 @@ const finishing = (at: SimMs, { state }: HeadlineContext): Time => ({
 });
 
 /** `periodMs` is longer than the wait if everyone worked in between. */
-const afterWait = (ending: Ending, periodMs: SimMs): Time => ({
-  sentence: `${worksAgain(endsSlow(ending.parts))} after ${formatDuration(ending.ms)}${ending.ms < periodMs ? ' in all' : ''}.`,
-  ending,
-});
+const afterWait = (ending: Ending, periodMs: SimMs, { state }: HeadlineContext): Time => {
+  const { ms, parts, afterServices: last } = ending;
+  const whole = `after ${formatDuration(ms)}${ms < periodMs ? ' in all' : ''}`;
+  if (!last || formatDuration(last.servicesMs) === formatDuration(ms))
+    return { sentence: `${worksAgain(endsSlow(parts))} ${whole}.`, ending };
+  const first = `after ${formatDuration(last.servicesMs)}`;
+  const forms = [
+    `Every service is back ${first}, and ${nameOfIn(state.tables)(last.vm)} ${whole}`,
+    `Services are back ${first}, the rest ${whole}`,
+  ];
+  return { sentence: fitting(forms, MAX_SENTENCE_LENGTH), ending };
+};
 
 /** An incident also lasts through the pauses of a job, in which everyone works. */
 const isHindered = ({ state, impact, film, down }: HeadlineContext): boolean => {
@@ -81,12 +91,18 @@ const ofFilm = (situation: HeadlineContext, incident: IncidentPeriod | null): Ti
   // An incident can begin without an action, long after the film.
   if ((incident?.to ?? 0) > Math.max(ending.at, ...film.returnsAt)) return null;
   return outcome === 'worksAgain'
-    ? afterWait(ending, ending.at - ending.from)
+    ? afterWait(ending, ending.at - ending.from, situation)
     : { sentence: `Finished after ${formatDuration(ending.ms)}, and everyone kept working.`, ending };
 };
 
-const ofIncident = ({ ending, ms, cost, from, to }: IncidentPeriod): Time | null =>
-  ending && afterWait({ parts: ending.parts, machine: ending.machine, ms, cost }, to! - from);
+const ofIncident = (
+  { ending, ms, cost, from, to }: IncidentPeriod,
+  situation: HeadlineContext,
+): Time | null => {
+  if (!ending) return null;
+  const { cause: _, ...bar } = ending;
+  return afterWait({ ...bar, ms, cost }, to! - from, situation);
+};
 
 /** Returns null if there is no time to tell. */
 export const timeOf = (situation: HeadlineContext, subject: Subject = {}): Time | null => {
@@ -95,6 +111,7 @@ export const timeOf = (situation: HeadlineContext, subject: Subject = {}): Time 
   if (isHindered(situation)) return whileHindered(situation, subject);
   const incident = incidentIn(situation);
   return (
-    ofFilm(situation, incident) ?? (incident && impact.hindered.length === 0 ? ofIncident(incident) : null)
+    ofFilm(situation, incident) ??
+    (incident && impact.hindered.length === 0 ? ofIncident(incident, situation) : null)
   );
 };

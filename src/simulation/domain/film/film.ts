@@ -25,7 +25,7 @@ export type MigrationWays = {
 export type ServiceReturn = { service: string; at: SimMs; lastFor: VmId | null };
 
 /** The bar of all the time in which people waited. If nobody did, the bar of the work that the action caused. */
-export type FilmEnding = Pick<IncidentEnding, 'parts' | 'machine'> & {
+export type FilmEnding = Pick<IncidentEnding, 'parts' | 'machine' | 'afterServices'> & {
   /** When the bar begins, which can be before the film, and when the ending is reached. */
   from: SimMs;
   at: SimMs;

@@ -25,6 +25,8 @@ export type IncidentEnding = {
   parts: IncidentPart[];
   /** The outage of the virtual machine that this service waited for. */
   machine: { vm: VmId; from: SimMs; ms: SimMs } | null;
+  /** The machine that came back last, if the services did not wait for it, and the time after which those were back. */
+  afterServices?: { vm: VmId; servicesMs: SimMs } | undefined;
 };
 
 /** An incident lasts from the first person who waits to the last who works at full speed again. */

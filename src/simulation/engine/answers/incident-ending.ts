@@ -3,6 +3,7 @@ import type { Stage, StageMark } from '../../domain/film/stages.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import { unbroken } from '../../domain/outages/freezes.ts';
 import type { IncidentEnding, IncidentPart } from '../../domain/services/business-impact.ts';
+import { sumOf } from '../../../lib/format/numbers.ts';
 import type { Sliced } from '../../../lib/slices.ts';
 import { outageLengthOf, type AnyOutage } from '../business/downtime.ts';
 import { affectedMs, type FoundIncident, type Disruption } from '../business/incident-period.ts';
@@ -88,6 +89,18 @@ export const barOf = (world: World, incident: FoundIncident) => {
   };
 };
 
+/** A machine that no service speaks for prolongs an incident, whose length is then not the downtime of any service. */
+export const afterServicesOf = (
+  incidents: readonly FoundIncident[],
+): Pick<IncidentEnding, 'afterServices'> => {
+  const all = incidents.flatMap(({ hindrances }) => hindrances).toSorted((a, b) => a.to - b.to);
+  const last = all.at(-1)!;
+  const to = all.findLast((it) => it.interval && !it.planned && !isSlow(it))?.to ?? Infinity;
+  if (!last.outage || to >= last.to) return {};
+  const servicesMs = sumOf(incidents, (it) => affectedMs(it, { from: it.from, to }));
+  return { afterServices: { vm: last.outage.vm, servicesMs } };
+};
+
 /** Returns a function that names the causes of the failures, or else of the planned downtime, or else of the first hindrance. */
 export const incidentCausesIn = (world: World) => {
   const [outageBehind, causesOf, nameOf] = [outagesBehindIn(world), causesIn(world), nameIn(world)];
@@ -104,7 +117,7 @@ export const incidentCausesIn = (world: World) => {
 function* describe(world: World, incident: FoundIncident): Sliced<IncidentEnding> {
   const cause = yield* incidentCausesIn(world)(incident);
   const { parts, machine } = barOf(world, incident);
-  return { cause: cause && `${cause.replace(/\.$/, '')}.`, parts, machine };
+  return { cause: cause && `${cause.replace(/\.$/, '')}.`, parts, machine, ...afterServicesOf([incident]) };
 }
 
 const described = new WeakMap<object, { key: string; ending: IncidentEnding }>();

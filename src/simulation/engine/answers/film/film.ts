@@ -16,7 +16,7 @@ import { servicesIn } from '../../business/services/defined.ts';
 import { NOTICED_MS } from '../../business/services/slowness.ts';
 import { allEvents, eventsSince } from '../../kernel/history.ts';
 import type { World } from '../../kernel/world.ts';
-import { barOf, isSlow } from '../incident-ending.ts';
+import { afterServicesOf, barOf, isSlow } from '../incident-ending.ts';
 import { consequencesOf, overlaid, type StageSpan } from '../recorded-work.ts';
 import { QUIET_MS, type Activity } from './activity.ts';
 import { movesIn, waysOf } from './moves.ts';
@@ -92,6 +92,7 @@ const endingOfIncidents = ({ world, events }: Played, incidents: readonly FoundI
       ),
     ),
     machine,
+    ...afterServicesOf(incidents),
     cost: hindrances.some(({ isPriced }) => isPriced) ? sumOf(incidents, costOf) : null,
     moves,
     ways: move ? waysOf(world, move, machine!.from) : null,

@@ -14,7 +14,7 @@ import { servicesIn } from '../../business/services/defined.ts';
 import { machineOutages } from '../../business/figures/losses.ts';
 import { allOf } from '../../kernel/small-tables.ts';
 import type { World } from '../../kernel/world.ts';
-import { barOf, isSlow, outagesBehindIn } from '../incident-ending.ts';
+import { afterServicesOf, barOf, isSlow, outagesBehindIn } from '../incident-ending.ts';
 import { overlaid } from '../recorded-work.ts';
 import { spansOf } from './work.ts';
 import { usedByPeople } from '../../business/services/users.ts';
@@ -139,6 +139,7 @@ export const recoveryFilmOf = (
     ms: affectedMs(returned),
     parts,
     machine,
+    ...(!incident.isOpen && afterServicesOf([incident])),
     cost: returned.hindrances.some(({ isPriced }) => isPriced)
       ? costOfIncident(world, servicesIn(world), returned)
       : null,

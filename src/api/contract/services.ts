@@ -92,6 +92,10 @@ const awaited = z
   .object({
     member: about(member.nullable(), 'null if the service has no machine in operation'),
     vm: vmId.nullable(),
+    standIns: about(
+      z.array(vmId),
+      'Up to 11 other virtual machines, any of which would end the wait as well',
+    ),
     service: about(z.string().nullable(), 'The service of that machine, if that is another one'),
     reconnectsAt: about(simMs.nullable(), 'The machine is back, and the service reconnects until then'),
   })

@@ -13,7 +13,8 @@ import { cardOf } from '../picture/card.ts';
 import { hostAppearance } from '../picture/host-rows.ts';
 import { tileAppearance } from '../picture/tile-appearance.ts';
 import { waysOutOf } from '../problems/ways.ts';
-import type { Opened } from '../testing/datacenter.ts';
+import { accepted } from '../../../simulation/engine/testing/run.ts';
+import { openDatacenter, type Opened } from '../testing/datacenter.ts';
 import { recovering, struck } from '../testing/disasters.ts';
 import { lastDisasterIn } from './current.ts';
 import { lessonsOf } from './lessons.ts';
@@ -21,6 +22,7 @@ import { disasterLossOf } from './lost-work.ts';
 import { storeCaptionsOf } from './store-text.ts';
 import { copyRowsOf } from './survivors.ts';
 import { returnRowsOf } from './returns.ts';
+import { serviceTilesOf } from '../flow/service-tiles.ts';
 import { headlineOf } from '../headline/headline.ts';
 import type { ShownDrill } from '../../../simulation/domain/exercise/exercise.ts';
 
@@ -277,3 +279,58 @@ it.each(['RDS1', 'RDS2'])(
     );
   },
 );
+
+it.each(['RDS1', 'RDS2'])(
+  'given terminal servers that stand in for each other, then the picture names both until %s is on its way',
+  (first) => {
+    const opened = struck('wholesaler', ARRAY, [CLOUD]);
+    const { engine } = opened;
+    const idOf = (name: string) => Object.values(engine.world.vms).find((vm) => vm.name === name)!.id;
+    const service = () => answer(engine, 'work', {}).services.find(({ name }) => name === 'Order entry')!;
+    const notes = () => serviceTilesOf([service()], opened.state(), { count: 1, isPlain: false })[0].notes;
+    engine.order('replaceHardware', { fault: 'fault:1' });
+    engine.runUntil(3 * DAY);
+    engine.order('restoreMachines', { vms: ['DC1', 'SQL', 'ERP'].map(idOf) });
+    engine.runUntil(5 * DAY);
+    expect(notes()).toEqual(['Waits for RDS1 or RDS2', 'Waiting']);
+    engine.order('restoreMachines', { vms: [idOf(first)] });
+    opened.after(MINUTE);
+    expect(notes()[0]).toBe(`Restoring ${first}`);
+    engine.runUntil(6 * DAY);
+    expect(service().lastAwaited).toMatchObject({ vm: idOf(first), standIns: [] });
+  },
+);
+
+it.each([
+  ['no', [], 'No copy of FILE or SQL'],
+  ['SQL', ['SQL'], 'Waits for SQL'],
+  ['FILE', ['FILE'], 'Waits for FILE'],
+])(
+  'given two machines that stand in for each other and %s backup, then the picture does not deny a copy',
+  (_, saved, note) => {
+    const opened = openDatacenter('wholesaler');
+    const { engine } = opened;
+    const idOf = (name: string) => Object.values(engine.world.vms).find((vm) => vm.name === name)!.id;
+    accepted(engine, 'addBackupStore', { ...CLOUD, machines: ['DC1', ...saved].map(idOf) });
+    accepted(engine, 'addService', { name: 'Pair', vms: ['SQL', 'FILE'].map(idOf), users: 5 });
+    opened.inject(ATTACK);
+    engine.runUntil(5 * HOUR);
+    accepted(engine, 'containAttack', {});
+    engine.runUntil(78 * HOUR);
+    accepted(engine, 'recoverDirectory', {});
+    engine.runUntil(5 * DAY);
+    const pair = answer(engine, 'work', {}).services.filter(({ name }) => name === 'Pair');
+    expect(serviceTilesOf(pair, opened.state(), { count: 1, isPlain: false })[0].notes[0]).toBe(note);
+  },
+);
+
+it('given an attack that leaves no copy of a part of each service, then each says so at once', () => {
+  const opened = struck('wholesaler', ATTACK);
+  const { services } = answer(opened.engine, 'work', {});
+  const tiles = serviceTilesOf(services, opened.state(), { count: 3, isPlain: false });
+  expect(tiles.map(({ notes }) => notes[0])).toEqual([
+    'No copy of SCAN',
+    'No copy of ERP',
+    'No copy of FILE',
+  ]);
+});

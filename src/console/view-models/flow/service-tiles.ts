@@ -1,11 +1,14 @@
 /** The service tiles of a picture, each with its users and a short note on what they are waiting for. */
 import type { Blocker, Obstacle } from '../../../simulation/domain/diagnosis.ts';
 import { timeLeftText } from '../../../simulation/domain/diagnosis/wording.ts';
+import type { VmId } from '../../../simulation/domain/ids.ts';
 import type { Vm } from '../../../simulation/domain/records/virtual-machines.ts';
 import { waitingOf, type AwaitedMember, type UsedService } from '../../../simulation/domain/services/work.ts';
 import { formatCount, formatQuantity } from '../../../lib/format/format.ts';
 import { blockedIn, isFrozenIn } from '../../store/selectors/blocked.ts';
 import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';
+import { nameOfIn } from '../../store/name-of.ts';
+import { compareTexts } from '../../ui/text/natural-order.ts';
 import { lookUpId } from '../picture/topology.ts';
 import { flowCauseOf } from './causes.ts';
 import type { LossBlocker } from '../../../simulation/domain/backup/disaster.ts';
@@ -91,8 +94,12 @@ const lossTexts = ({ way, step }: LossBlocker, machine: string): string[] => {
   return [...[LOSS_WAITS[step] ?? [], machine].flat().map((thing) => `Waits for ${thing}`), 'Waiting'];
 };
 
+/** Names the machines of which a service needs one. */
+const eitherText = (ids: readonly VmId[], { tables }: Instant): string =>
+  ids.length > 2 ? 'any of its machines' : ids.map(nameOfIn(tables)).toSorted(compareTexts).join(' or ');
+
 const awaitedTexts = (
-  { vm: id, service, reconnectsAt }: AwaitedMember,
+  { vm: id, standIns, service, reconnectsAt }: AwaitedMember,
   instant: Instant,
   layout: TileLayout,
 ) => {
@@ -101,12 +108,13 @@ const awaitedTexts = (
   const vm = id === null ? undefined : instant.tables.vms.get(id);
   const blocker = vm && blockedIn(instant, vm.id)?.blocker;
   if (blocker?.kind === 'encrypted') return ['Encrypted'];
-  if (blocker?.kind === 'filesLost') return lossTexts(blocker, layout.isPlain ? 'its machine' : vm!.name);
+  const names = vm && !layout.isPlain ? eitherText([vm.id, ...standIns], instant) : undefined;
+  if (blocker?.kind === 'filesLost') return lossTexts(blocker, names ?? 'its machine');
   const things = [
     vm && lackOf(vm, instant),
     service,
     service?.split(' ').at(-1),
-    !layout.isPlain && vm?.name,
+    names,
     'its machine',
     'machine',
   ];

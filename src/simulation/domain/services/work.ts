@@ -7,6 +7,8 @@ import type { MemberId, ServiceState } from './service.ts';
 export type AwaitedMember = {
   member: MemberId | null;
   vm: VmId | null;
+  /** The first few others that would end the wait just as well. Empty once one of them is on its way back. */
+  standIns: VmId[];
   /** The service of that machine, if that is another one. */
   service: string | null;
   /** The machine is back, and the service is reconnecting to it until this time. */

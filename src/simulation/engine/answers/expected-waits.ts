@@ -89,11 +89,11 @@ export function* expectedWaits(
   services: readonly Service[],
   from: SimMs,
   endOf: EndOf,
-): Sliced<{ waits: ServiceInterval[]; evidence: MemberHistory }> {
+): Sliced<{ waits: ServiceInterval[]; evidence: MemberHistory; expected: MemberHistory }> {
   yield;
   const evidence = memberHistoryIn(world, from - memoryMs(services));
   yield;
-  const found = yield* intervalsFrom(services, {
+  const expected: MemberHistory = {
     ...evidence,
     downsOf: (member, service) =>
       evidence
@@ -102,6 +102,11 @@ export function* expectedWaits(
         .map((down) =>
           down.to < Infinity || down.cause.role ? down : { ...down, to: endOf(down.cause.member) },
         ),
-  });
-  return { waits: [...found.values()].flat().filter(({ lost, to }) => lost > 0 && to > from), evidence };
+  };
+  const found = yield* intervalsFrom(services, expected);
+  return {
+    waits: [...found.values()].flat().filter(({ lost, to }) => lost > 0 && to > from),
+    evidence,
+    expected,
+  };
 }

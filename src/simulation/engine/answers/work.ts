@@ -3,8 +3,9 @@ import type { VmId } from '../../domain/ids.ts';
 import { combineExposures, isCostly } from '../../domain/business-figures/cost.ts';
 import type { MemberId, Service, ServiceInterval } from '../../domain/services/service.ts';
 import { peopleWaiting, sessionsOf } from '../../domain/services/people.ts';
+import { partsOf } from '../../domain/services/parts.ts';
 import type { ServiceProblems } from '../../domain/services/status.ts';
-import type { SimSpan } from '../../domain/services/intervals.ts';
+import type { MemberHistory, SimSpan } from '../../domain/services/intervals.ts';
 import type { AwaitedMember, UserWait, WorkStatus } from '../../domain/services/work.ts';
 import { mapInSlices, type Sliced } from '../../../lib/slices.ts';
 import type { SimMs } from '../../domain/units.ts';
@@ -16,6 +17,7 @@ import { serviceProblems } from '../business/services/outages.ts';
 import { costliestFirst, usedByPeople } from '../business/services/users.ts';
 import { workforceIn } from '../business/services/workforce.ts';
 import type { World } from '../kernel/world.ts';
+import { wayBackOf } from '../manage/recovery/way-back.ts';
 import { countdownEnds, expectedWaits, isEndUnsure } from './expected-waits.ts';
 
 /** A service can have thousands of virtual machines, and a picture can show the paths to only a few. */
@@ -59,14 +61,41 @@ const waitOf = ({ from, to }: SimSpan, world: World): UserWait =>
 const vmOf = ({ vms, guestClusters, servers }: World, id: MemberId): VmId | null =>
   Object.hasOwn(vms, id) ? vms[id].id : (guestClusters[id]?.lastActive ?? servers[id]?.vm ?? null);
 
-const awaitedIn = (world: World, { cause, through, recovering, to }: ServiceInterval): AwaitedMember => {
-  const member = cause.kind === 'absent' ? null : cause.member;
-  return {
-    member,
-    vm: member && vmOf(world, member),
-    service: through.at(-1) ?? null,
-    reconnectsAt: recovering ? to : null,
-  };
+const hasWayBack = (world: World, id: MemberId): boolean =>
+  !Object.hasOwn(world.vms, id) || !world.vms[id].loss || wayBackOf(world, world.vms[id]).way !== 'none';
+
+/**
+ * Returns the machines whose return would end a wait. Of those that stand in for each other, that is the first to be
+ * back. While none is on its way, it is any that can come back. A part of the service that cannot come back
+ * is named before all others, because their return ends no wait.
+ */
+const membersAwaited = (
+  world: World,
+  { cause, together }: ServiceInterval,
+  service: Service,
+  { downsOf }: MemberHistory,
+): MemberId[] => {
+  if (cause.kind === 'absent') return [];
+  if (service.split) return [cause.member];
+  const lost = partsOf(service).find((part) => part.length > 0 && !part.some((id) => hasWayBack(world, id)));
+  if (lost) return lost.slice(0, MAX_VMS);
+  if (!together) return [cause.member];
+  const downs = together.toReversed();
+  const ends = downs.map(({ member, since }) =>
+    Math.min(
+      downsOf(member, service).find((it) => it.cause.since === since)?.to ?? Infinity,
+      world.vms[member]?.loss?.rebuild?.work?.until ?? Infinity,
+    ),
+  );
+  const members = downs.map(({ member }) => member);
+  const first = ends.reduce((a, b) => Math.min(a, b));
+  if (first < Infinity) return [members[ends.indexOf(first)]];
+  const able = members
+    .values()
+    .filter((id) => hasWayBack(world, id))
+    .take(MAX_VMS)
+    .toArray();
+  return able.length > 0 ? able : members.slice(0, MAX_VMS);
 };
 
 const isRanked = ({ workLostPercent, salesLostPercent, costPerHour }: Service): boolean =>
@@ -85,7 +114,12 @@ export function* workIn(
   const { troubled } = problems ?? (yield* serviceProblems(world));
   const all = servicesIn(world);
   const incident = impact ? impact.incident : yield* lastIncidentIn(world, all);
-  const { waits, evidence } = yield* expectedWaits(world, all, incident?.from ?? 0, countdownEnds(world));
+  const { waits, evidence, expected } = yield* expectedWaits(
+    world,
+    all,
+    incident?.from ?? 0,
+    countdownEnds(world),
+  );
   const lasts = ({ from, to }: SimSpan) => from <= now && now < to;
   const losses = ofServices(world, waits, all).filter(isCostly);
   // A stated cost replaces the shares only in amounts.
@@ -106,6 +140,18 @@ export function* workIn(
     machinesOf(service)
       .flatMap((id) => vmOf(world, id) ?? [])
       .filter((id) => Object.hasOwn(vms, id));
+  const awaitedIn = (interval: ServiceInterval): AwaitedMember => {
+    const service = interval.through.at(-1) ?? null;
+    const owner = all.find(({ name }) => name === (service ?? interval.service))!;
+    const [member = null, ...others] = membersAwaited(world, interval, owner, expected);
+    return {
+      member,
+      vm: member && vmOf(world, member),
+      standIns: others.flatMap((id) => vmOf(world, id) ?? []),
+      service,
+      reconnectsAt: interval.recovering ? interval.to : null,
+    };
+  };
   const workforce = workforceIn(world);
   const services = yield* mapInSlices(used, (service) => {
     const { name } = service;
@@ -124,8 +170,8 @@ export function* workIn(
       sessions: sessionsOf(service, workforce),
       stopped: interval?.lost ?? 0,
       wait: last ? waitOf(last, world) : null,
-      awaited: interval ? awaitedIn(world, interval) : null,
-      lastAwaited: ended ? awaitedIn(world, ended) : null,
+      awaited: interval ? awaitedIn(interval) : null,
+      lastAwaited: ended ? awaitedIn(ended) : null,
       isSlow: trouble?.slowAt !== undefined,
       slowAt: trouble?.slowAt ?? null,
       machines: machines.length,

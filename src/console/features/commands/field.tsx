@@ -43,7 +43,7 @@ export function Field({ field, value, refused, searchAbove, problem, onChange }:
         <Control
           shape={shape}
           empty={emptyText(field)}
-          none={nullable ? none : null}
+          none={nullable ? none : (shape.is === 'list' && field.empty) || null}
           refused={refused}
           searchAbove={searchAbove}
           value={value}

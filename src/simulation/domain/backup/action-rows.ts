@@ -16,6 +16,7 @@ const STORE_SETTINGS = {
   machines: list(id('vm'), [0, MAX_MACHINES], {
     title: 'Virtual machines',
     description: 'None stands for all, with the physical servers',
+    empty: 'No change',
   }),
   firstAt: text('timeOfDay', { title: 'First backup at' }),
   everyHours: number(STORE_LIMITS.everyHours, { unit: 'hours', title: 'Hours between backups' }),
@@ -29,17 +30,18 @@ const STORE_CHANGES = allOptional({
   assumed: flag({ inForm: false, description: 'Shows the store as an assumption, until it is changed' }),
 });
 
-const ifEmpty = <F extends object>(field: F, empty: string | number) => ({ ...field, empty: String(empty) });
+const ifEmpty = <F extends object>(field: F, empty: string) => ({ ...field, empty });
 
 const NEW_STORE = {
   ...STORE_CHANGES,
   site: ifEmpty(STORE_CHANGES.site, 'None'),
   outside: ifEmpty(STORE_CHANGES.outside, 'Yes, if it has no site'),
   protection: ifEmpty(STORE_CHANGES.protection, `Default: ${DEFAULT_STORE.protection}`),
-  firstAt: ifEmpty(STORE_CHANGES.firstAt, DEFAULT_STORE.firstAt),
-  everyHours: ifEmpty(STORE_CHANGES.everyHours, DEFAULT_STORE.everyHours),
-  keep: ifEmpty(STORE_CHANGES.keep, DEFAULT_STORE.keep),
-  restoreMBs: ifEmpty(STORE_CHANGES.restoreMBs, DEFAULT_STORE.restoreMBs),
+  machines: ifEmpty(STORE_CHANGES.machines, 'All, with the physical servers'),
+  firstAt: ifEmpty(STORE_CHANGES.firstAt, `If empty: ${DEFAULT_STORE.firstAt}`),
+  everyHours: ifEmpty(STORE_CHANGES.everyHours, `If empty: ${DEFAULT_STORE.everyHours}`),
+  keep: ifEmpty(STORE_CHANGES.keep, `If empty: ${DEFAULT_STORE.keep}`),
+  restoreMBs: ifEmpty(STORE_CHANGES.restoreMBs, `If empty: ${DEFAULT_STORE.restoreMBs}`),
 };
 
 const vms = list(id('vm'), [1, MAX_MACHINES], { title: 'Virtual machines', description: 'In this order' });

@@ -112,6 +112,12 @@ export const dataProtectionOperations = {
         .min(1)
         .optional()
         .meta({ description: 'As in `restoreVm`' }),
+      store: storeId.optional().meta({ description: 'As in `restoreVm`' }),
+      pointAt: z.coerce
+        .number<number | string>({ error: 'a number' })
+        .int()
+        .optional()
+        .meta({ description: 'As in `restoreVm`' }),
       keep: z.coerce
         .number<number | string>({ error: 'a number' })
         .int()

@@ -18,8 +18,13 @@ export type NumberShape = {
 
 export type FieldShape =
   | { is: 'id'; of: IdKind }
-  /** `words` has labels for values that need one. */
-  | { is: 'choice'; values: readonly (string | number)[]; words: Readonly<Record<string, string>> }
+  /** `words` has labels for values that need one. A value in `standsFor` is sent as those fields instead. */
+  | {
+      is: 'choice';
+      values: readonly (string | number)[];
+      words: Readonly<Record<string, string>>;
+      standsFor?: Readonly<Record<string, object>>;
+    }
   | { is: 'flag' }
   | NumberShape
   | { is: 'text'; longest: number | null }

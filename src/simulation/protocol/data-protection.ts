@@ -10,7 +10,7 @@ export type DataProtectionQueries = {
   replication: { args: { array: ArrayId }; answer: ReplicationReport | Refusal };
   replicationSettings: { args: { array: ArrayId }; answer: ReplicationSettings | Refusal };
   backupOutlook: {
-    args: { vm: VmId; backup?: number | undefined; keep?: number | undefined };
+    args: Pick<Args<'restoreVm'>, 'vm' | 'backup' | 'store' | 'pointAt'> & { keep?: number | undefined };
     answer: BackupForecast | Refusal;
   };
   copies: { args: { vm: VmId }; answer: CopyList | Refusal };

@@ -110,7 +110,7 @@ export function ActionFormBody({ id, form, onLabel, ...props }: ActionFormProps)
       {form.operation === 'upgradeHost' && (
         <SetupPreparations host={hostIn(form, values) as HostId} refused={obstacle} />
       )}
-      <BackupForecastNote form={form} values={values} />
+      <BackupForecastNote form={form} read={read()} />
       <FormThreats form={form} read={read()} />
       <ReplicaLosses action={form.operation} vms={[values['params.vm']]} />
       {form.operation === 'restoreCheckpoint' && (

@@ -1,6 +1,8 @@
-import { cleanup, screen } from '@testing-library/react';
+import { cleanup, fireEvent, screen, waitFor } from '@testing-library/react';
 import { afterEach, expect, it } from 'vitest';
 import { actionForms } from '../../api-hooks/action-forms.ts';
+import { formatDuration } from '../../../lib/format/format.ts';
+import { accepted } from '../../../simulation/engine/testing/run.ts';
 import { HOUR } from '../../../simulation/domain/units.ts';
 import { productDatacenter } from '../../../testing/datacenters/product-datacenters.ts';
 import { openConsole } from '../faults/testing/console.tsx';
@@ -21,3 +23,38 @@ it('given an encrypted backup after a clean one, then the form of a restore mark
   await screen.findByRole('option', { name: '13:00:10 (encrypted)' });
   expect(screen.getByRole('option', { name: '09:00:10', selected: true })).toBeTruthy();
 });
+
+it.each([
+  ['', /^22:00:00, NAS$/],
+  ['', /^\w+ \d+, 22:00:00, NAS$/],
+  ['', /^\w+ \d+, 03:00:00, Cloud$/],
+  ['store:3', /^\w+ \d+, 03:00:00, Cloud$/],
+])(
+  'given stores and the store "%s", when %s is chosen, then forecast and restore are of that backup',
+  async (from, name) => {
+    const lab = openConsole(productDatacenter('replica'));
+    const { engine } = lab;
+    const vm = 'vm:1';
+    accepted(engine, 'removeBackupStore', { store: 'store:1' });
+    accepted(engine, 'addBackupStore', { name: 'NAS', keep: 2 });
+    accepted(engine, 'addBackupStore', { name: 'Cloud', firstAt: '03:00', keep: 2 });
+    lab.runUntil(14 * HOUR);
+    accepted(engine, 'turnOffVm', { vm });
+    lab.runUntil(14.5 * HOUR);
+    const form = actionForms().find(({ id }) => id === 'restoreVm')!;
+    lab.render(<ActionFormBody id="it" form={form} chosen={new Map([['vm', vm]])} onDone={() => {}} />);
+    await screen.findByRole('option', { name });
+    fireEvent.change(screen.getByLabelText('Backup store (optional)'), { target: { value: from } });
+    const list = screen.getByLabelText<HTMLSelectElement>('Backup (optional)');
+    expect(list.options.length).toBe(from ? 3 : 5);
+    const { value, text } = screen.getByRole<HTMLOptionElement>('option', { name });
+    fireEvent.change(list, { target: { value } });
+    // The datacenter starts at 09:00, and the machine was turned off at 23:00.
+    const hours = text.endsWith('Cloud') ? 44 : text.startsWith('22') ? 1 : 25;
+    await screen.findByText(new RegExp(`A restore loses ${formatDuration(hours * HOUR)} of work`));
+    fireEvent.submit(screen.getByRole('form'));
+    await waitFor(() => expect(engine.world.vms[vm].backupWork).not.toBeNull());
+    lab.runUntil(20 * HOUR);
+    expect(engine.world.vms[vm].lastRestore!.workLostMs).toBe(hours * HOUR);
+  },
+);

@@ -6,43 +6,35 @@ import { HIDDEN } from '../../../simulation/domain/terms/hidden.ts';
 import type { VmId } from '../../../simulation/domain/ids.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { ForecastSentence } from '../../ui/controls/forecast-sentence.tsx';
-import type { FormValues } from './start-values.ts';
+import type { ActionArgs } from '../../../simulation/domain/actions.ts';
+import type { FormReadResult } from './read-form.ts';
 
 const PARTS: Partial<Record<ActionForm['operation'], keyof Told>> = {
   backUpVm: 'backup',
   restoreVm: 'restore',
 };
 
-const countIn = (value: unknown): number | undefined =>
-  typeof value === 'string' && /^[1-9]\d{0,6}$/.test(value.trim()) ? Number(value) : undefined;
+type Query = Pick<ActionArgs['restoreVm'] & ActionArgs['backUpVm'], 'backup' | 'store' | 'pointAt' | 'keep'>;
 
-/** Shows nothing for another action, or until a virtual machine is chosen. */
-export function BackupForecastNote({ form, values }: { form: ActionForm; values: FormValues }) {
-  const vm = values['params.vm'];
-  const query = { backup: countIn(values['body.backup']), keep: countIn(values['body.keep']) };
+/** Shows nothing for another action, or until the form is valid. */
+export function BackupForecastNote({ form, read }: { form: ActionForm; read: FormReadResult }) {
   const part = PARTS[form.operation];
   const isRedacted = useDatacenter((state) => state.isRedacted);
-  if (part === undefined || typeof vm !== 'string' || vm === '') return null;
+  if (part === undefined || !read.ok) return null;
+  const { vm } = read.parts.params as { vm: VmId };
+  const { backup, store, pointAt, keep } = read.parts.body as Query;
   return (
     <section aria-label="Forecast" aria-live="polite">
       {isRedacted ? (
         <p className="ui-muted">{HIDDEN.forecast}</p>
       ) : (
-        <Loaded key={vm} vm={vm as VmId} part={part} query={query} />
+        <Loaded key={vm} vm={vm} part={part} query={{ backup, store, pointAt, keep }} />
       )}
     </section>
   );
 }
 
-function Loaded({
-  vm,
-  part,
-  query,
-}: {
-  vm: VmId;
-  part: keyof Told;
-  query: Record<string, number | undefined>;
-}) {
+function Loaded({ vm, part, query }: { vm: VmId; part: keyof Told; query: Query }) {
   const { data, error } = useAnswer('backupOutlook', { params: { vm }, query });
   if (data) return <ForecastSentence>{data[part]}</ForecastSentence>;
   return (

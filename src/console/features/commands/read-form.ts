@@ -170,8 +170,10 @@ const putAt = (whole: Record<string, unknown>, path: readonly string[], value: u
 const partsOf = (form: ActionForm, values: ReadonlyMap<FormField, unknown>): RequestParts => {
   const parts: Record<string, Record<string, unknown>> = { params: {}, query: {}, body: { ...form.fixed } };
   let whole: unknown;
-  for (const [{ part, path }, value] of values) {
-    if (path.length === 0) whole = value;
+  for (const [{ part, path, shape }, value] of values) {
+    const others = shape.is === 'choice' && shape.standsFor?.[String(value)];
+    if (others) Object.assign(parts[part], others);
+    else if (path.length === 0) whole = value;
     else if (value !== undefined) putAt(parts[part], path, value);
   }
   return { params: parts.params, query: parts.query, body: whole ?? parts.body };

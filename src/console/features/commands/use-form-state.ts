@@ -80,10 +80,11 @@ export const useFormState = (options: FormOptions) => {
     // Whether the user chose another object in a settings form. That discards the edits, which were meant for the
     // previous object.
     const isOther = bare.present !== null && field.part === 'params';
+    // A checkpoint, disk or backup was chosen among those of the previous machine or store.
     const known = knownField(bare);
-    const knownKey = known ? fieldKeyOf(known) : '';
-    const { [knownKey]: _, ...others } = edits;
-    setEdits(isOther ? { [key]: value } : { ...(key === 'params.vm' ? others : edits), [key]: value });
+    const { [known ? fieldKeyOf(known) : 'body.backup']: _, ...others } = edits;
+    const kept = key === 'params.vm' || key === 'body.store' ? others : edits;
+    setEdits(isOther ? { [key]: value } : { ...kept, [key]: value });
     setProblems(
       isOther
         ? {}

@@ -70,7 +70,7 @@ export const useForm = ({ form: bare, chosen }: FormStart, edits: FormValues) =>
   const settings = present.data;
   const set = settings ? withSettings(bare, settings.value) : bare;
   const names = useNames(set, { ...initialValues(set, chosen), ...edits });
-  const named = useBackupChoice(withKnownNames(set, names), address['params.vm']);
+  const named = useBackupChoice(withKnownNames(set, names), address);
   const { form, lock } = useMemoryLimits(named, address['params.vm']);
   const proposed = useProposedName(form, { ...initialValues(form, chosen), ...edits });
   const values = { ...initialValues(form, chosen), ...proposed, ...edits };

@@ -1,4 +1,5 @@
 /** Predicts the effects of a backup or a restore of a virtual machine. Times assume idle storage links. */
+import type { ActionArgs } from '../../../domain/actions.ts';
 import { copyLossText } from '../../../domain/array-replication/loss.ts';
 import { formatMB, formatQuantity } from '../../../../lib/format/format.ts';
 import {
@@ -73,9 +74,8 @@ const backupText = (world: ReadWorld, vm: Machine, keep = vm.keepBackups ?? DEFA
   );
 };
 
-const restoreText = (world: ReadWorld, vm: Machine, number: number | undefined): string => {
-  const choice = { vm: vm.id, lun: null, newLunMB: null };
-  const point = chosenPoint(world, vm, { backup: number })!;
+const restoreText = (world: ReadWorld, vm: Machine, choice: ActionArgs['restoreVm']): string => {
+  const point = chosenPoint(world, vm, choice)!;
   const backup = copiesOf(world, vm, ['backup']).find(
     (it) => it.at === point.at && it.backup === point.backup,
   )!;
@@ -97,14 +97,13 @@ const reasonOf = (refusal: Refusal | null): string | null => refusal && refusalT
 
 export const backupForecast = (
   world: ReadWorld,
-  { vm: id, backup, keep }: QueryArgs<'backupOutlook'>,
+  { vm: id, keep, ...point }: QueryArgs<'backupOutlook'>,
 ): BackupForecast | Refusal => {
   if (!Object.hasOwn(world.vms, id)) return refuse('unknown-vm', 'vm', { id });
   const vm = world.vms[id];
+  const choice = { ...point, vm: id, lun: null, newLunMB: null };
   return {
     backup: reasonOf(checkBackup(world, id)) ?? backupText(world, vm, keep),
-    restore:
-      reasonOf(checkRestore(world, { vm: id, lun: null, newLunMB: null, backup })) ??
-      restoreText(world, vm, backup),
+    restore: reasonOf(checkRestore(world, choice)) ?? restoreText(world, vm, choice),
   };
 };

@@ -20,6 +20,7 @@ test('given the reference datacenter, when its database fails over, then the ser
     await page.getByRole('button', { name: 'Show details' }).click();
     await expect(lab.details).toContainText('Intranet is unavailable because VM-SQL01 is unavailable.');
     await expect(lab.row('Services', 'Intranet')).toContainText(/\d+ waiting.*VM-SQL01 is unavailable/);
+    await expect(page.getByRole('columnheader', { name: /^Cost/ })).toBeInViewport({ ratio: 1 });
     await lab.openTab('Dependencies');
     await graph.getByRole('button', { name: 'Intranet: Unavailable' }).press('ArrowRight');
     await expect(graph.getByRole('button', { name: 'Order database: Unavailable' })).toBeFocused();

@@ -120,7 +120,7 @@ export const serviceColumns = ({
     title: 'Present Cause',
     onRequest: !hasCauses,
     grow: 20,
-    width: 240,
+    width: 200,
     value: causeOf,
     wraps: true,
   },

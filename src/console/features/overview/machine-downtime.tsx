@@ -11,8 +11,11 @@ export function MachineDowntime({ machine: { vm, from, ms }, goTo }: MachineDown
   const name = useDatacenter(({ tables }) => tables.vms.get(vm)?.name);
   if (name === undefined) return null;
   return (
-    <span className="overview-line" data-may-cut>
-      {name} down {formatDuration(ms)}.{' '}
+    <span className="overview-machine">
+      <span className="overview-line" data-may-cut>
+        {name}
+      </span>{' '}
+      down {formatDuration(ms)}.{' '}
       <LinkButton label={`Why was ${name} down?`} onClick={() => goTo('virtual-machines', vm, `why-${from}`)}>
         Why?
       </LinkButton>

@@ -25,8 +25,8 @@ const suspectsOf = (running: readonly Vm[], roll: Roll): Vm[] => {
 };
 
 /**
- * Draws up to three faults that affect either of two random virtual machines. With `isSmall`, it draws one fault of a single virtual machine, which is solvable in any
- * datacenter.
+ * Draws up to three faults that affect either of two random virtual machines.
+ * With `isSmall`, it draws one fault of a single virtual machine.
  */
 export const drawFaults = (
   world: World,
@@ -45,4 +45,15 @@ export const drawFaults = (
     if (left.length > 0) faults.push(pick(alike.length > 0 && roll() < AGAIN ? alike : left, roll));
   }
   return faults;
+};
+
+/**
+ * Draws the one fault that no cluster repairs. Most machines of an import have no known application, so the draws around
+ * random machines rarely find it there.
+ */
+export const drawAppCrash = (world: World, running: readonly Vm[], roll: Roll): NightFault[] => {
+  const possible = running
+    .map(({ id }): NightFault => ({ kind: 'appCrash', vm: id }))
+    .filter((fault) => accepts(world, 'injectFault', { fault }));
+  return possible.length > 0 ? [pick(possible, roll)] : [];
 };

@@ -7,6 +7,7 @@ import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import { SECOND } from '../../../simulation/domain/units.ts';
 import { randomScenario } from '../../../simulation/engine/testing/random-scenario.ts';
 import { parseScenarioText } from '../../../simulation/scenario/parse.ts';
+import { productDatacenter } from '../../../testing/datacenters/product-datacenters.ts';
 import { sampleSize } from '../../../testing/sample-size.ts';
 import { attemptOf, createJudge, judge, solutionAttemptOf } from '../judge.ts';
 import { drillFrom } from '../testing/drills.ts';
@@ -152,6 +153,12 @@ describe('given a night on call', () => {
       expect(outcomeOf(nightIn({ ...SMALLEST, hosts, clusters: [], vms: [vm] }, n))).toEqual(SOLVABLE);
     },
   );
+
+  it('when a recent cluster repairs most faults, and only one machine has an application, then every night has an outage', () => {
+    const pool = productDatacenter('hyperconverged');
+    const vms = pool.vms.map((vm, i) => (i === 0 ? vm : { ...vm, app: 'none' as const }));
+    for (const n of numbers(4)) expect(outcomeOf(nightIn({ ...pool, vms }, n))).toEqual(SOLVABLE);
+  });
 
   it('when no virtual machine runs, then it is refused with the reason', () => {
     const vms = SMALLEST.vms.map((vm) => ({ ...vm, state: 'off' as const }));

@@ -13,7 +13,7 @@ import { sum } from '../../../lib/format/numbers.ts';
 import { ofAll } from '../../../simulation/replay/conditions/readings.ts';
 import { newTally } from '../../../simulation/replay/conditions/tally.ts';
 import type { DrillFile } from '../schema.ts';
-import { drawFaults } from './draw.ts';
+import { drawAppCrash, drawFaults } from './draw.ts';
 import { isGuessed, nightFileOf, type Night } from './night-file.ts';
 import type { NightFault } from './night-faults.ts';
 import { playPar } from './par.ts';
@@ -27,7 +27,7 @@ const TAKEOVER_MS = 8 * MINUTE;
 const END_MS = 4 * HOUR;
 /**
  * The maximum number of draws for a night. A draw is dropped if the cluster recovers without help, or if no plan solves
- * it. The last `SMALL_DRAWS` draws have one simple fault.
+ * it. The last `SMALL_DRAWS` draws have one simple fault. If all are dropped, an application crashes.
  */
 const DRAWS = 12;
 const SMALL_DRAWS = 4;
@@ -133,8 +133,11 @@ export const nightsOf = (datacenter: Scenario): ((number: number) => DrawnNight)
       };
     let rolls = 0;
     const roll = () => keyedRandom(String(number), 'onCall', '', rolls++);
-    for (let draw = 0; draw < DRAWS; draw += 1) {
-      const drawn = drawFaults(calm.world, running, roll, draw >= DRAWS - SMALL_DRAWS);
+    for (let draw = 0; draw <= DRAWS; draw += 1) {
+      const drawn =
+        draw < DRAWS
+          ? drawFaults(calm.world, running, roll, draw >= DRAWS - SMALL_DRAWS)
+          : drawAppCrash(calm.world, running, roll);
       const night = tryNight(scenario, calm, running, drawn);
       if (night) return { ok: true, file: nightFileOf(scenario, number, night) };
     }

@@ -148,5 +148,5 @@ export const readyHeadline = (learners: readonly Readiness[]): string => {
   const ready = learners.filter(({ verdict }) => verdict === 'ready').length;
   const unjudged = learners.filter(({ verdict }) => verdict === 'unjudged').length;
   const rest = unjudged > 0 ? `, and ${unjudged} cannot be judged` : '';
-  return `${ready} of ${learners.length} ${learners.length === 1 ? 'learner' : 'learners'} ${ready === 1 ? 'is' : 'are'} ready${rest}.`;
+  return `${ready} of ${learners.length} ${learners.length === 1 ? 'learner' : 'learners'} ${ready === 1 || learners.length === 1 ? 'is' : 'are'} ready${rest}.`;
 };

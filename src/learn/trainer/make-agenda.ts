@@ -37,11 +37,12 @@ const nightAfter = (
     ({ title }) => nightNumber(title) !== null,
   );
   const last = Math.max(0, ...nights.map(({ title }) => nightNumber(title)!));
-  let reason = 'The next nights would repeat those of the agenda.';
+  let reason = 'No night with other faults was found.';
   for (let number = last + 1; number <= last + MAX_TRIES; number += 1) {
     const night = nightOf(number);
-    if (!night.ok) reason = night.reason;
-    else if (nights.every((other) => causeOf(other) !== causeOf(night.file)))
+    // A number that the agenda does not have would mean nothing in its reason.
+    if (!night.ok && nights.length === 0) reason = night.reason;
+    if (night.ok && nights.every((other) => causeOf(other) !== causeOf(night.file)))
       return { ok: true, item: packedItem(night.file, datacenter) };
   }
   return { ok: false, reason };

@@ -92,7 +92,7 @@ export const EXPORTS = {
   result: {
     title: 'Save result',
     contains:
-      'The file contains your name, your score and your actions. For a night on call, it also contains the whole datacenter.',
+      'The file contains your name, your score and your actions. The result of a single night on call or disaster also contains the whole datacenter.',
   },
   record: {
     title: 'Print record',

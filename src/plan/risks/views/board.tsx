@@ -89,7 +89,6 @@ export function RiskBoard({
           `Before the change: ${page.sentence}`
         ) : (
           <>
-            {' '}
             {page.detail} {verdict && <LinkButton onClick={onSetTargets}>Cost: {verdict}</LinkButton>}
             {!targetPage && !verdict && !isRunning && card.fix && (
               <LinkButton onClick={onSetTargets}>Set targets to see which fixes you need</LinkButton>

@@ -53,7 +53,7 @@ test('given 40 machines and targets, then the paper is printed within 12 clicks,
   await test.step('Risks leads with the fix that gains the target, and still points to the recommendation', async () => {
     await lab.show('Risks');
     await headline.getByText(/^Fixing it adds .* less than yours if bought new: see Cost/).waitFor();
-    await page.getByRole('button', { name: 'Apply both' }).click();
+    await page.getByRole('button', { name: 'Add memory' }).click();
     await headline.getByText('Your three hosts meet all targets.').waitFor();
     await headline.getByText(/less than yours if bought new: see Cost/).waitFor();
   });

@@ -15,7 +15,7 @@ test('given the reference datacenter, when it is opened on 2025, then a failover
     await lab.advance(200_000);
     await version('2025').press('Enter');
     await expect(page.getByTitle('This datacenter runs Windows Server 2025')).toBeFocused();
-    await expect(page.getByText('Your actions were not repeated.')).toBeVisible();
+    await expect(page.getByText('Failures and other actions were not repeated.')).toBeVisible();
   });
 
   await test.step('the headline names the wait, and What to do leads to its setting', async () => {

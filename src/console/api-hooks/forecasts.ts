@@ -10,7 +10,7 @@ import {
 import type { UpdateSettings } from '../../simulation/domain/hosts/updates.ts';
 import type { ClusterId, HostId } from '../../simulation/domain/ids.ts';
 import type { MoveChoice } from '../../simulation/domain/machines/vm-move.ts';
-import { useCurrentAnswer, useForecast, type SendRequest } from './use-current.ts';
+import { useAnswer, useCurrentAnswer, useForecast, type SendRequest } from './use-current.ts';
 import type { UpgradeChoice } from '../../simulation/domain/hosts/upgrades.ts';
 
 export type { Departure } from '../../api/contract/answers.ts';
@@ -77,12 +77,15 @@ export const useFailoverForecast = ({ site, to, forced, updateDns }: ActionArgs[
     query: { to: to ?? undefined, forced: `${forced}`, updateDns: `${updateDns}` },
   });
 
-/** Forecasts moving a virtual machine with its files. */
-export const useMoveForecast = ({ vm, ...rest }: MoveChoice) =>
-  useForecast('moveForecast', {
+/** Forecasts moving a virtual machine with its files. Drills allow this forecast. */
+export const useMoveForecast = ({ vm, ...rest }: MoveChoice) => {
+  const { data, error } = useAnswer('moveForecast', {
+    isCostly: true,
     params: { vm },
     query: Object.fromEntries(Object.entries(rest).map(([name, value]) => [name, value ?? undefined])),
   });
+  return error ? null : data;
+};
 
 export const useUpdateForecast = (
   { cluster, updates, afterward }: UpdateSettings & { cluster: ClusterId },

@@ -1,4 +1,4 @@
-import { QueryObserver } from '@tanstack/react-query';
+import { QueryObserver, useIsFetching } from '@tanstack/react-query';
 import { waitFor } from '@testing-library/react';
 import { useEffect } from 'react';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -8,7 +8,7 @@ import { openConsole } from '../features/faults/testing/console.tsx';
 import { productDatacenter } from '../../testing/datacenters/product-datacenters.ts';
 import { createQueryClient } from './client.tsx';
 import { useRestarts } from './forecasts.ts';
-import { provideAnswers, useAnswer, type KnownAnswer } from './use-current.ts';
+import { provideAnswers, useAnswer, useForecast, type KnownAnswer } from './use-current.ts';
 
 const PAUSED = { transport: { mode: 'paused', speed: 1, reached: 0 } } as const;
 
@@ -51,6 +51,24 @@ it('given an answer that was provided ahead, when nothing shows it any more, the
   observer.subscribe(() => {})();
   vi.advanceTimersByTime(1);
   expect(queries.getQueryCache().getAll()).toEqual([]);
+});
+
+function RestartForecast({ onDrawn }: Telling) {
+  const forecast = useForecast('restartForecast', { params: { host: 'host:2' } });
+  const requests = useIsFetching();
+  useEffect(() => {
+    onDrawn({ forecast, requests });
+  }, [onDrawn, forecast, requests]);
+  return null;
+}
+
+it('given a drill, then there is no forecast, and none is requested', async () => {
+  const { render, show, answered } = openConsole({ nodes: 2, vmsPerNode: 1 });
+  const onDrawn = vi.fn<Telling['onDrawn']>();
+  show({ isRedacted: true });
+  render(<RestartForecast onDrawn={onDrawn} />);
+  await answered();
+  expect(onDrawn.mock.calls.flat()).toEqual([{ forecast: null, requests: 0 }]);
 });
 
 function Restarts({ onDrawn }: Telling) {

@@ -5,7 +5,7 @@
 import { hashKey, useQuery, useQueryClient, type QueryClient } from '@tanstack/react-query';
 import { useCallback, useSyncExternalStore } from 'react';
 import type { AnswerOf, OperationName } from '../../api/contract/operations.ts';
-import { useStoreToSubscribe } from '../store/hooks.tsx';
+import { useDatacenter, useStoreToSubscribe } from '../store/hooks.tsx';
 import { call, type CallOptions } from '../../api/client/call.ts';
 import { useClient } from './client.tsx';
 import type { ApiProblem } from '../../api/client/problem.ts';
@@ -92,10 +92,12 @@ export const useAnswer = <N extends OperationName>(
 ) =>
   useCurrentAnswer({ key: [name, options], load: (ask) => ask(name, options), enabled, isCostly, subject });
 
-/** Returns undefined while the forecast loads, and null if the request failed. */
+/** Returns undefined while the forecast loads, and null if the request failed or a drill would refuse it. */
 export const useForecast = <N extends OperationName>(name: N, options: CallOptions<N> & Settings) => {
-  const { data, error } = useAnswer(name, { ...options, isCostly: true });
-  return error ? null : data;
+  const isRedacted = useDatacenter((state) => state.isRedacted);
+  const enabled = !isRedacted && options.enabled !== false;
+  const { data, error } = useAnswer(name, { ...options, enabled, isCostly: true });
+  return error || isRedacted ? null : data;
 };
 
 export type KnownAnswer = { [N in OperationName]: { name: N; options: CallOptions<N>; answer: AnswerOf<N> } }[

@@ -1,7 +1,7 @@
 import { useAnswer } from '../../api-hooks/use-current.ts';
 import { weakestOf, type Headline } from '../../view-models/headline/headline.ts';
 import { reassures, withTolerance } from '../../view-models/headline/tolerated.ts';
-import { useNameOf } from '../../store/hooks.tsx';
+import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
 import { useClusterHealth } from '../../store/selectors/rows.ts';
 
 /**
@@ -10,9 +10,10 @@ import { useClusterHealth } from '../../store/selectors/rows.ts';
  */
 export const useTolerated = (headline: Headline): Headline => {
   const cluster = weakestOf(useClusterHealth())?.id;
+  const isRedacted = useDatacenter((state) => state.isRedacted);
   const { data } = useAnswer('tolerance', {
     params: { cluster: cluster! },
-    enabled: cluster !== undefined && reassures(headline),
+    enabled: cluster !== undefined && !isRedacted && reassures(headline),
   });
   return withTolerance(headline, data, useNameOf());
 };

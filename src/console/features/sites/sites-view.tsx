@@ -43,7 +43,7 @@ export function SitesView(props: SitesViewProps) {
 
 function Sites({ picture, goTo, onDetails, ...callbacks }: SitesViewProps) {
   const isRedacted = useDatacenter((state) => state.isRedacted);
-  const copies = useForecast('siteCopies', { enabled: !isRedacted });
+  const copies = useForecast('siteCopies', {});
   const last = useAll('sites')
     .filter(({ failover }) => failover !== null)
     .toSorted((a, b) => a.failover!.startedAt - b.failover!.startedAt)

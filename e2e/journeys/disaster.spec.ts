@@ -4,7 +4,7 @@ import { HOUR, MINUTE } from '../../src/simulation/domain/units.ts';
 import { Lab } from '../console.ts';
 import { sample } from '../datacenters.ts';
 
-test('given the wholesaler, when ransomware strikes, then nothing survives, unless a locked cloud has a backup', async ({
+test('given the wholesaler, when ransomware strikes, then nothing survives, unless an immutable cloud has a backup', async ({
   page,
 }) => {
   const lab = await Lab.open(page);
@@ -22,7 +22,7 @@ test('given the wholesaler, when ransomware strikes, then nothing survives, unle
 
   await test.step('in a new branch with a cloud backup, one button plays the days', async () => {
     await button('Repeat with a cloud backup').click();
-    await expect(survived).toContainText('Locked cloud survived');
+    await expect(survived).toContainText('Immutable cloud survived');
     await lab.advance(MINUTE);
     await lab.play();
     await button('Start the recovery…').click();
@@ -37,7 +37,7 @@ test('given the wholesaler, when ransomware strikes, then nothing survives, unle
     await expect.poll(isPaced).toBe(true);
     await lab.pause();
     await lab.advance(110 * HOUR - (await lab.read<{ at: number }>('/datacenter/reproduction')).at);
-    await expect(button(/^Backup store Locked cloud, Restoring FILE/)).toBeVisible();
+    await expect(button(/^Backup store Immutable cloud, Restoring FILE/)).toBeVisible();
     await lab.advance(30 * HOUR);
     await expect(band).toContainText('Every service is back after 5 d 4 h, and SHOP after 5 d 12 h');
     await expect(lab.ending).toContainText(

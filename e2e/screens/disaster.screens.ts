@@ -13,7 +13,7 @@ tour('disaster: a fire, and the restores from a cloud backup', async ({ page, la
   await button(/^Start the recovery/).waitFor();
   await look('disaster-fire');
   await button('Repeat with a cloud backup').click();
-  await page.getByText('Locked cloud survived').waitFor();
+  await page.getByText('Immutable cloud survived').waitFor();
   await lab.pause();
   await lab.advance(MINUTE);
   await button(/^Start the recovery/).click();

@@ -18,9 +18,7 @@ it('given the story about lost backups, then its purchase, price and times are t
   const [{ setup, perYear, columns }] = table.purchases;
   const { beats } = played('the-backups-are-gone');
   const { board, scenario } = beats.at(-1)!;
-  expect(scenario.backupStores).toMatchObject(
-    setup.backupStores!.with(1, { ...setup.backupStores![1], name: 'Locked cloud' }),
-  );
+  expect(scenario.backupStores).toMatchObject(setup.backupStores!);
   expect(board!.sums![0].value).toBe(`$${Math.round(perYear!)} a year`);
   const [today, bought] = [table, { ...table, columns }].map((it) =>
     cellsOfPlay(table.services, playIn(it, ATTACK)),

@@ -93,7 +93,7 @@ describe('an attack on the wholesaler', () => {
     expect(tileOf(opened, 'FILE').word).toBe('No copy');
   });
 
-  it('given a locked cloud store, then its queue is drawn, and only the work since last night is lost', () => {
+  it('given an immutable cloud store, then its queue is drawn, and only the work since last night is lost', () => {
     const opened = struck('wholesaler', ATTACK, [CLOUD]);
     expect(newsOf(opened).survived).toContain('Cloud survived: it is immutable');
     const { film, reach } = recovering(opened);

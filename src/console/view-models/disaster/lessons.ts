@@ -20,7 +20,7 @@ const ofLostData = ({ fault }: Disaster, state: DatacenterState): DisasterLesson
   if (lost.length === 0) return [];
   const nameOf = nameOfIn(state.tables);
   const stores = [...state.tables.stores.values()];
-  const store = { name: 'Locked cloud', outside: true, ...CLOUD_STORE };
+  const store = { name: 'Immutable cloud', outside: true, ...CLOUD_STORE };
   if (!stores.some((it) => lost.some((vm) => covers(it, vm))))
     return [{ title: 'A backup', text: `No backup included ${machinesText(lost, { nameOf })}.`, store }];
   if (fault.kind === 'ransomwareAttack')

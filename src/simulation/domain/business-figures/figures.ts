@@ -151,7 +151,7 @@ export const FIGURES: Record<FigureName, FigureInfo> = {
     nas: price('NAS for backups, up to 40 TB', 2_500),
     immutableServer: price('Immutable backup server, up to 80 TB', 5_000),
     removableDisk: price('Removable disk for backups, up to 20 TB', 300),
-    cloudStorage: price('Cloud storage that can be locked, per TB and month', 6),
+    cloudStorage: price('Immutable cloud storage, per TB and month', 6),
   }),
   ...inGroup(
     'Licenses',

@@ -8,7 +8,7 @@ const isEncrypted = (seen: Seen): boolean =>
   seen.hosts('[data-cause=encrypted]').length === 4 && seen.working === 0;
 
 const isRestoring = (seen: Seen): boolean =>
-  hasStore(seen, 'Locked cloud, Restoring') && seen.count('vm', 'moving') > 0;
+  hasStore(seen, 'Immutable cloud, Restoring') && seen.count('vm', 'moving') > 0;
 
 export const BACKUPS: Phrases = [
   [
@@ -32,12 +32,12 @@ export const BACKUPS: Phrases = [
     /the servers run again, but there is nothing to restore/,
     (s) => s.count('host', 'failed') === 0 && s.working === 0 && s.machines('No copy').length === 9,
   ],
-  [/a second backup that is locked/, (s) => hasStore(s, 'Locked cloud, 30 backups, immutable')],
+  [/a second backup that is immutable/, (s) => hasStore(s, 'Immutable cloud, 30 backups, immutable')],
   [/the same attack, with seven disks/, (s) => isEncrypted(s) && hasStore(s, 'Disks in a safe')],
   [/six backups survive/, (s) => hasStore(s, '6 backups survived')],
   [
-    /everything stops again, but the locked backup survives/,
-    (s) => isEncrypted(s) && hasStore(s, 'Locked cloud, 30 backups survived'),
+    /everything stops again, but the immutable backup survives/,
+    (s) => isEncrypted(s) && hasStore(s, 'Immutable cloud, 30 backups survived'),
   ],
   [/the machines come back from the backup, one at a time|orders and files follow/, isRestoring],
   [

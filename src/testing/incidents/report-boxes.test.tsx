@@ -7,6 +7,7 @@ import { RunActionProvider } from '../../console/api-hooks/run-action.tsx';
 import { diceOf } from '../../simulation/engine/testing/dice.ts';
 import { News } from '../../console/features/overview/news.tsx';
 import { readPresentStatus } from '../../console/features/overview/present.ts';
+import { ShowPlanProvider } from '../../console/features/overview/show-plan.tsx';
 import { LIVE } from '../../simulation/protocol/frames.ts';
 import { DatacenterProvider } from '../../console/store/hooks.tsx';
 import { apiFetchOf } from './drawn-incident.tsx';
@@ -25,15 +26,17 @@ const drawNews = (look: Observation) =>
       <QueryClientProvider client={createQueryClient()}>
         <ClientProvider client={{ apiFetch: apiFetchOf(look), view: LIVE, run: 1 }}>
           <RunActionProvider onProblem={nothing}>
-            <News
-              goTo={nothing}
-              onTab={nothing}
-              onFaults={nothing}
-              onResume={nothing}
-              onBuild={nothing}
-              onImport={nothing}
-              onCompare={nothing}
-            />
+            <ShowPlanProvider>
+              <News
+                goTo={nothing}
+                onTab={nothing}
+                onFaults={nothing}
+                onResume={nothing}
+                onBuild={nothing}
+                onImport={nothing}
+                onCompare={nothing}
+              />
+            </ShowPlanProvider>
           </RunActionProvider>
         </ClientProvider>
       </QueryClientProvider>

@@ -6,6 +6,7 @@ import type { OtherVersions } from '../../../simulation/domain/versions/other-ve
 import type { HostId } from '../../../simulation/domain/ids.ts';
 import type { CompareRequest } from '../../../simulation/domain/replay/comparison.ts';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
+import { HOUR } from '../../../simulation/domain/units.ts';
 import type { Shape } from '../../../simulation/engine/testing/datacenters.ts';
 import { diceOf } from '../../../simulation/engine/testing/dice.ts';
 import { withReplicas } from '../../../simulation/engine/testing/random-replicas.ts';
@@ -186,6 +187,23 @@ describe('a failover', () => {
     fireEvent.click(dialog.getByRole('button', { name: 'Only this step: Restore power to NODE3' }));
     await waitFor(() => expect(engine.world.hosts[hostNamed(engine, 'NODE3')].power.kind).toBe('booting'));
     expect(screen.queryByRole('dialog')).toBeNull();
+  });
+
+  it('given the open plan, when its button leaves the ways out, then the plan stays open', async () => {
+    const setup = productDatacenter('wholesaler');
+    const { engine, runUntil } = opened({
+      ...setup,
+      backupStores: [{ name: 'Cloud', protection: 'immutable' }],
+    });
+    accepted(engine, 'injectFault', { fault: { kind: 'ransomwareAttack' } });
+    runUntil(6 * HOUR);
+    const ways = await screen.findByRole('region', { name: 'Ways out' });
+    fireEvent.click(within(ways).getByRole('button', { name: 'Start the recovery…' }));
+    await screen.findByRole('dialog', { name: 'Recovery plan' });
+    accepted(engine, 'containAttack', {});
+    runUntil(7 * HOUR);
+    await waitFor(() => expect(ways.isConnected).toBe(false));
+    expect(screen.queryByRole('dialog', { name: 'Recovery plan' })).not.toBeNull();
   });
 
   it('given a narrow window, then the one button stands below the picture', async () => {

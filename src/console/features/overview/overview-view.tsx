@@ -22,6 +22,7 @@ import { Foot } from './foot.tsx';
 import { News } from './news.tsx';
 import { firstHostToFail, OverviewBand } from './overview-band.tsx';
 import type { ActionName } from '../../../simulation/domain/actions.ts';
+import { ShowPlanProvider } from './show-plan.tsx';
 import './overview.css';
 
 const StepDialogs = lazyComponent(async () => (await import('./build/step-dialogs.tsx')).StepDialogs);
@@ -101,7 +102,7 @@ export function OverviewView(props: OverviewProps) {
     </section>
   );
   return (
-    <>
+    <ShowPlanProvider>
       {step && (
         <DialogPart title="Building a cluster" onClose={closeStep}>
           <StepDialogs step={step} onClose={closeStep} />
@@ -141,6 +142,6 @@ export function OverviewView(props: OverviewProps) {
           </div>
         }
       />
-    </>
+    </ShowPlanProvider>
   );
 }

@@ -1,5 +1,5 @@
 /** The buttons that end an outage or its aftermath: a failover, and Return to normal. */
-import { useState, type ReactNode } from 'react';
+import { use, type ReactNode } from 'react';
 import { usePlanMutation } from '../../api-hooks/recovery.ts';
 import { useReadOnly } from '../../store/selectors/rows.ts';
 import { requestForm } from '../../store/window/requested-form.ts';
@@ -7,38 +7,35 @@ import { Button } from '../../ui/controls/button.tsx';
 import { useIsColumn } from '../../ui/layout/column.ts';
 import { wayLengthText, type Way } from '../../view-models/problems/ways.ts';
 import { focusSentence } from './overview-band.tsx';
-import { PlanDialog } from './plan-dialog.tsx';
+import { ShowPlanContext } from './show-plan.tsx';
 import { useToDo } from './use-to-do.ts';
 
 type WayButtonProps = { way: Way; isOutdated: boolean; isQuiet?: boolean; children?: ReactNode };
 
 /** `isQuiet`: another button beside it is blue. */
 export function WayButton({ way: { label, does, isMain }, isOutdated, isQuiet, children }: WayButtonProps) {
-  const [showsSteps, setShowsSteps] = useState(false);
+  const showPlan = use(ShowPlanContext);
   const readOnly = useReadOnly();
   const { mutate: runPlan, isPending } = usePlanMutation('carryOutPlan');
   const isReturn = typeof does === 'string';
   const take = () => {
     if (!isReturn) return requestForm(does);
-    if (does === 'showSteps') return setShowsSteps(true);
+    if (does === 'showSteps') return showPlan();
     focusSentence();
     runPlan({ body: { mayRiskData: false, untilNormal: true } });
   };
   return (
-    <>
-      <Button
-        look={isMain && !isQuiet ? 'primary' : 'plain'}
-        icon={isReturn ? 'heal' : undefined}
-        disabled={(readOnly !== undefined && does !== 'showSteps') || isOutdated || isPending}
-        title={readOnly}
-        data-next-step={isReturn || undefined}
-        onClick={({ detail }) => detail < 2 && take()}
-      >
-        <span>{label}</span>
-        {children}
-      </Button>
-      {showsSteps && <PlanDialog onClose={() => setShowsSteps(false)} />}
-    </>
+    <Button
+      look={isMain && !isQuiet ? 'primary' : 'plain'}
+      icon={isReturn ? 'heal' : undefined}
+      disabled={(readOnly !== undefined && does !== 'showSteps') || isOutdated || isPending}
+      title={readOnly}
+      data-next-step={isReturn || undefined}
+      onClick={({ detail }) => detail < 2 && take()}
+    >
+      <span>{label}</span>
+      {children}
+    </Button>
   );
 }
 

@@ -1,5 +1,5 @@
 /** The problem that the first step solves, the way back, and one line on what that does. Further problems are folded. */
-import { useState } from 'react';
+import { use, useState } from 'react';
 import { useBusinessImpact } from '../../api-hooks/impact.ts';
 import { amountText } from '../../../simulation/domain/business-figures/amount-text.ts';
 import { sentences } from '../../../simulation/domain/diagnosis/wording.ts';
@@ -12,9 +12,9 @@ import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { isolationAdvice } from '../../view-models/problems/isolation-advice.ts';
 import { TRYING } from '../../view-models/problems/plan-offer.ts';
 import type { DatacenterProblem } from '../../view-models/problems/problem.ts';
-import { PlanDialog } from './plan-dialog.tsx';
 import { ProblemList, type Resuming } from './problem-list.tsx';
 import { Section } from './section.tsx';
+import { ShowPlanContext } from './show-plan.tsx';
 import { WayButton } from './step-button.tsx';
 import { useToDo } from './use-to-do.ts';
 
@@ -93,7 +93,7 @@ function Effect({ isRunning }: { isRunning: boolean }) {
   const { line, way, answer, isPending, isStop } = useToDo();
   const impact = useBusinessImpact();
   const rate = impact?.perHour ? `Each hour costs ${amountText(impact.perHour, impact.currency)}.` : '';
-  const [showsPlan, setShowsPlan] = useState(false);
+  const showPlan = use(ShowPlanContext);
   if (answer.error)
     return (
       <p role="alert">
@@ -106,10 +106,9 @@ function Effect({ isRunning }: { isRunning: boolean }) {
       <p>
         <span>{isPending ? TRYING : isStop ? rate : line}</span>{' '}
         {(isRunning || Boolean(way?.stages.length)) && (
-          <LinkButton onClick={() => setShowsPlan(true)}>Show the steps…</LinkButton>
+          <LinkButton onClick={showPlan}>Show the steps…</LinkButton>
         )}
       </p>
-      {showsPlan && <PlanDialog onClose={() => setShowsPlan(false)} />}
     </div>
   );
 }

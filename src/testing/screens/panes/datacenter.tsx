@@ -21,6 +21,7 @@ import { Foot } from '../../../console/features/overview/foot.tsx';
 import { NextSteps } from '../../../console/features/overview/next-steps.tsx';
 import { JobList } from '../../../console/features/overview/job-list.tsx';
 import { News } from '../../../console/features/overview/news.tsx';
+import { ShowPlanProvider } from '../../../console/features/overview/show-plan.tsx';
 import { OverviewBand } from '../../../console/features/overview/overview-band.tsx';
 import { EntityCharts } from '../../../console/features/performance/entity-charts.tsx';
 import { SummaryCharts } from '../../../console/features/performance/summary-charts.tsx';
@@ -77,7 +78,11 @@ export const DATACENTER_PANES: Record<string, Pane> = {
       <Foot {...AROUND} />
     </>
   ),
-  problems: () => <News {...AROUND} />,
+  problems: () => (
+    <ShowPlanProvider>
+      <News {...AROUND} />
+    </ShowPlanProvider>
+  ),
   'where-time-goes': () => (
     <>
       <WhereTimeGoes />

@@ -14,8 +14,8 @@ export function MachineDowntime({ machine: { vm, from, ms }, goTo }: MachineDown
     <span className="overview-machine">
       <span className="overview-line" data-may-cut>
         {name}
-      </span>{' '}
-      down {formatDuration(ms)}.{' '}
+      </span>
+      {` down ${formatDuration(ms)}. `}
       <LinkButton label={`Why was ${name} down?`} onClick={() => goTo('virtual-machines', vm, `why-${from}`)}>
         Why?
       </LinkButton>

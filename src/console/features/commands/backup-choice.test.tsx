@@ -58,3 +58,13 @@ it.each([
     expect(engine.world.vms[vm].lastRestore!.workLostMs).toBe(hours * HOUR);
   },
 );
+
+it.each([
+  ['addBackupStore', 'All, with the physical servers'],
+  ['changeBackupStore', 'No change'],
+])('given the form %s, then its empty list of machines reads "%s"', (operation, text) => {
+  const lab = openConsole(productDatacenter('replica'));
+  const form = actionForms().find(({ id }) => id === operation)!;
+  lab.render(<ActionFormBody id="it" form={form} chosen={new Map()} onDone={() => {}} />);
+  expect(screen.getByRole('group', { name: 'Virtual machines' }).textContent).toBe(`${text}Add`);
+});

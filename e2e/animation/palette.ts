@@ -1,13 +1,14 @@
 /** Reduces screenshots to the colors that one byte can name. */
 import gifenc from 'gifenc';
-import type { PNG } from 'pngjs';
+import type { PNGWithMetadata } from 'pngjs';
 
 /** One entry is left for the transparency of a GIF. */
 export const COLORS = 255;
 /** These get exact entries: the quantizer would merge the pale surfaces, which differ by little. */
 const COMMON_COLORS = 48;
 
-export const pixelsOf = ({ data }: PNG): Uint32Array => new Uint32Array(new Uint8Array(data).buffer);
+export const pixelsOf = ({ data }: PNGWithMetadata): Uint32Array =>
+  new Uint32Array(new Uint8Array(data).buffer);
 const rgbOf = (pixel: number): number[] => [pixel & 255, (pixel >> 8) & 255, (pixel >> 16) & 255];
 
 /** Returns one palette for all frames, so that nothing flickers, and the entry of each color. */

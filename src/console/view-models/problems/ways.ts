@@ -100,15 +100,16 @@ export const isRecovery = ({ stages }: Pick<WayBack, 'stages'>): boolean =>
 const recoveryOf = (way: WayBack, nameOf: NameOf): Way => {
   const { mayRiskData } = runPlanOffer(way);
   const { down } = way.remains;
+  const price = sentences(
+    way.wait === null && `Takes ${aboutText(way.normalAt - way.plan.at)}.`,
+    down.length > 0 && `${machinesText(down, { nameOf })} cannot be brought back.`,
+  );
   return {
     key: 'return',
     label: `Start the recovery${mayRiskData ? '…' : ''}`,
     does: mayRiskData ? 'showSteps' : 'run',
-    note: sentences(
-      way.wait === null && `Takes ${aboutText(way.normalAt - way.plan.at)}.`,
-      down.length > 0 && `${machinesText(down, { nameOf })} cannot be brought back.`,
-      `${way.summary}.`,
-    ),
+    // Both do not fit beside the button, which leads to the steps.
+    note: price || `${way.summary}.`,
     wait: way.wait,
     isMain: true,
   };

@@ -36,7 +36,7 @@ export function BackupsView(props: BackupsProps) {
   } satisfies Action;
   const sections = [
     ...(row ? [{ title: row.name, actions: actionsOf(row.id) }] : []),
-    { title: 'Backups', actions: [...recovery, add] },
+    { title: 'Backups and recovery', actions: [...recovery, add] },
   ];
   const notFound =
     selected === null ? null : <NotInDatacenter noun="backup store" onShowAll={() => goTo('backups')} />;
@@ -48,7 +48,7 @@ export function BackupsView(props: BackupsProps) {
         rows={Math.max(6, rows.length)}
         tools={
           <>
-            <ToolButton action={add} short="New" />
+            <ToolButton action={add} short="Add" />
             <ColumnsButton memory={memory} />
           </>
         }

@@ -41,7 +41,7 @@ export const backupsThatSurvive: Lesson = {
     {
       task: `Add a copy that no administrator can delete. A real one is set up in the backup program.
 
-- Choose *New*, and name the store *Cloud*.
+- Choose *Add*, and name the store *Cloud*.
 - Set *Protection* to *Immutable*, or to *Offline*. Keep all machines, and at least a week of backups.
 - Set the rate to *20* MB/s, as for a line of 200 Mbit/s, and confirm.`,
       onlyHere: 'The new store has its past backups at once. A real one protects you only after days.',

@@ -58,7 +58,8 @@ function Scores({
 }) {
   return (
     <>
-      <div className="record-scores">
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- It must be possible to scroll by keyboard. */}
+      <div className="record-scores" role="group" aria-label="Scores" tabIndex={0}>
         <Table head={['Item', ...columns.map((_, index) => String(from + index))]}>
           {learners.map((learner) => (
             <tr key={learner.key}>

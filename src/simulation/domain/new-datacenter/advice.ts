@@ -18,7 +18,7 @@ const processorWarning = (values: FormValues): string | false => {
   const share = Math.max(0, ...loads) / values.processors;
   return (
     share > OVERLOADED &&
-    `In the busiest hour, the virtual machines need ${formatPercent(share)} of a host’s processors. Add hosts or processors.`
+    `In the busiest hour, virtual machines need ${formatPercent(share)} of a host’s processors. Add hosts or processors.`
   );
 };
 

@@ -28,7 +28,7 @@ tour('data protection: backup and restore', async ({ page, lab, look }) => {
     600_000,
   );
   await page
-    .getByText(/VM-WEB01 from backup.* lose/)
+    .getByText(/^Without action, VM-WEB01 stays unavailable/)
     .first()
     .waitFor();
   await look('restore-diagnosis');

@@ -14,7 +14,6 @@ tour('disaster: a fire, and the restores from a cloud backup', async ({ page, la
   await look('disaster-fire');
   await button('Repeat with a cloud backup').click();
   await page.getByText('Immutable cloud survived').waitFor();
-  await lab.pause();
   await lab.advance(MINUTE);
   await button(/^Start the recovery/).click();
   await lab.ordered(() =>

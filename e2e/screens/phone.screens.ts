@@ -156,7 +156,7 @@ tour('phone: links', async ({ page, lab, look }) => {
   await look('phone-kept');
   await page.getByRole('button', { name: 'Close' }).tap();
   await page.getByRole('button', { name: /^Try/ }).tap();
-  await page.getByRole('heading', { name: /downtime/ }).waitFor();
+  await page.getByRole('heading', { name: /^People wait/ }).waitFor();
   await look('phone-question-compared');
 });
 

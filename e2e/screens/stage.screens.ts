@@ -174,10 +174,12 @@ tour('stage: Film speed and replay', async ({ page, lab }) => {
   await lab.setSpeed('100');
   await expect(page.getByRole('combobox', { name: 'Speed' })).toHaveValue('100');
   const stage = await Stage.open(page);
+  await expect(stage.badge).toHaveText('100×');
+  await stage.press('d');
   await expect(stage.badge).toHaveText('Film 1×');
   await stage.screen.getByRole('button', { name: /^HVNODE02/ }).press('Enter');
   await stage.press('k');
-  for (const text of ['does not know yet', 'is voting', 'Film 20×', 'works again after'])
+  for (const text of ['does not know yet', 'is voting', 'Film 18×', 'works again after'])
     await page.waitForFunction(
       (wanted) => document.querySelector('.stage')!.textContent.includes(wanted),
       text,
@@ -188,5 +190,5 @@ tour('stage: Film speed and replay', async ({ page, lab }) => {
   await expect(stage.sentence).toContainText('works again after');
   await expect(stage.badge).toHaveText('Film 1×');
   await stage.press('q');
-  await expect(page.getByRole('combobox', { name: 'Speed' })).toHaveValue('100');
+  await expect(page.getByRole('combobox', { name: 'Speed' })).toHaveValue('1');
 });

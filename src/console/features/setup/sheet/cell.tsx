@@ -54,7 +54,7 @@ export function RefusalNote({
   onRepair,
 }: RefusalProps): ReactNode {
   return (
-    <div id={id} className={className} role="alert">
+    <div id={id} className={className} role="alert" data-floating={inSheet || undefined}>
       <span>
         <b>{reason}</b> {next}
       </span>

@@ -38,7 +38,7 @@ it('given the form to restart a host, when nodes fail meanwhile, then the foreca
   expect(forecast.getByText('2 virtual machines move to other nodes.')).toBeTruthy();
   expect(forecast.getByText('VM04 and VM08')).toBeTruthy();
   expect(forecast.getByText(/will be unavailable the longest/).textContent).toMatch(
-    /for about 1 min \d+ s\.$/,
+    /for about 1\smin\s\d+\ss\.$/,
   );
 
   lose('NODE2');

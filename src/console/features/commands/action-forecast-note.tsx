@@ -5,7 +5,6 @@ import type {
   MachineForecast,
   QuorumForecast,
 } from '../../../simulation/domain/forecasts/action-forecast.ts';
-import { estimateText } from '../../../simulation/domain/forecasts/forecast.ts';
 import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
 import { listed } from '../../../simulation/domain/text/listed.ts';
 import { refusalText } from '../../../simulation/domain/refusals.ts';
@@ -24,6 +23,7 @@ import { ForecastSentence } from '../../ui/controls/forecast-sentence.tsx';
 import { PlainTable } from '../../ui/controls/plain-table.tsx';
 import { StatusShape } from '../../ui/controls/status-badge.tsx';
 import { ForecastWarnings } from '../../components/forecast-warnings.tsx';
+import { Estimate } from '../../components/estimate.tsx';
 
 const MAX_NAMES = 8;
 
@@ -125,7 +125,7 @@ function LongestDowntime({ machines }: MachinesProps) {
       <ForecastSentence>
         {nameOf(vm)} will be unavailable{' '}
         {back.length > 1 && back.length === machines.length && 'the longest, '}
-        for about <strong>{estimateText(downtime, formatDuration)}</strong>
+        for about <Estimate of={downtime} />
         {record && !isServing(record) && ' from now'}.
       </ForecastSentence>
       {downtime.leastMs < downtime.mostMs && (

@@ -2,6 +2,7 @@
 import { useEffect, useRef } from 'react';
 import { same } from '../../../lib/same.ts';
 import { ToolButton } from '../../../console/ui/controls/tool-button.tsx';
+import { wholeFigures } from '../../../console/ui/text/whole-figures.ts';
 import { packedItem, unpackedItems, type AgendaFile, type AgendaItem } from '../../model/agenda-file.ts';
 import { roleOf } from '../../model/drill-role.ts';
 import { MAX_ITEMS } from '../../model/result.ts';
@@ -68,7 +69,8 @@ function Chosen({ rows, items, onChange }: Pick<Props, 'items' | 'onChange'> & {
       {rows.map(({ key, title, facts }, index) => (
         <li key={key}>
           <span>
-            {index + 1}. {title} <small className="ui-muted">{facts.split(' · ', 2).join(' · ')}</small>
+            {index + 1}. {title}{' '}
+            <small className="ui-muted">{wholeFigures(facts.split(' · ', 2).join(' · '))}</small>
           </span>
           <ToolButton iconOnly action={move(index, 'up')} />
           <ToolButton iconOnly action={move(index, 'down')} />
@@ -101,7 +103,7 @@ export function AgendaItems({ items, datacenter, offers, onChange }: Props) {
         isFixed={!isOn && items.length >= MAX_ITEMS}
         onChange={() => onChange(toggled())}
       >
-        {offer.title} <small className="ui-muted">{offer.facts}</small>
+        {offer.title} <small className="ui-muted">{wholeFigures(offer.facts)}</small>
       </Tick>
     );
   };

@@ -5,6 +5,7 @@ import { MINUTE, type SimMs } from '../../../simulation/domain/units.ts';
 import { useTimeText, type ClockText } from '../../../console/store/clock.ts';
 import { Icon } from '../../../console/ui/controls/icons.tsx';
 import { useWidth } from '../../../console/ui/layout/use-width.ts';
+import { wholeFigures } from '../../../console/ui/text/whole-figures.ts';
 import {
   changeTimesIn,
   debriefMarksOf,
@@ -79,7 +80,7 @@ function MarkText({ mark: { flag, label, isReturn } }: { mark: CellMark }) {
       <i>{isReturn ? <Icon name="check" size={12} /> : flag?.number}</i>
       {label && (
         <span>
-          {label} {flag && <small>{flag.note}</small>}
+          {wholeFigures(label)} {flag && <small>{wholeFigures(flag.note)}</small>}
         </span>
       )}
     </>
@@ -126,7 +127,7 @@ function Marks({ marks, onShow, timeText }: { marks: Mark[]; onShow?: AxisProps[
 function LaneName({ name, lane }: { name: string; lane: Lane }) {
   return (
     <p className="debrief-name">
-      <strong>{name}</strong> {lane.total}
+      <strong>{name}</strong> {wholeFigures(lane.total)}
     </p>
   );
 }
@@ -259,7 +260,7 @@ export function DownwardAxis({ review, name, model, start, isDisaster, end, onSh
         {changeTimesIn(review, start, end).map((at) => (
           <tr key={at}>
             <th scope="row">
-              {timeText(at)} {limit?.at === at && <strong>{limit.text}</strong>}
+              {wholeFigures(timeText(at))} {limit?.at === at && <strong>{wholeFigures(limit.text)}</strong>}
             </th>
             <Cell lane={own} at={at} marks={[...flagsAt(at), ...stepsAt(own, at)]} onShow={onShow} />
             <Cell lane={solution} at={at} marks={stepsAt(solution, at)} />

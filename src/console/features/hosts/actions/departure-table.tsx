@@ -2,7 +2,7 @@
 import type { Departure } from '../../../api-hooks/forecasts.ts';
 import { useAnswer } from '../../../api-hooks/use-current.ts';
 import type { NameOf } from '../../../../simulation/domain/outages/event-text.ts';
-import { estimateText, type DurationEstimate } from '../../../../simulation/domain/forecasts/forecast.ts';
+import { type DurationEstimate } from '../../../../simulation/domain/forecasts/forecast.ts';
 import { priceText } from '../../../../simulation/domain/forecasts/move-price.ts';
 import type { DepartureChoice } from '../../../../simulation/domain/hosts/maintenance.ts';
 import { isServing } from '../../../../simulation/domain/machines/vm-status.ts';
@@ -17,6 +17,7 @@ import { PlainTable, type TableColumn } from '../../../ui/controls/plain-table.t
 import { Stars } from '../../../ui/controls/stars.tsx';
 import { StatusBadge } from '../../../ui/controls/status-badge.tsx';
 import { ForecastWarnings } from '../../../components/forecast-warnings.tsx';
+import { Estimate } from '../../../components/estimate.tsx';
 import '../hosts.css';
 
 /**
@@ -86,8 +87,7 @@ export function DepartureTable({ host, emptying, afterwards, otherwise }: Depart
         forecast && (
           <div className="hosts-forecast">
             <ForecastSentence>
-              {host.name} will {afterwards} after <strong>{estimateText(forecast, formatDuration)}</strong>.
-              {price && ` ${priceText(price)}`}
+              {host.name} will {afterwards} after <Estimate of={forecast} />.{price && ` ${priceText(price)}`}
             </ForecastSentence>
             {forecast.leastMs < forecast.mostMs && (
               <p className="ui-muted">Nine times out of ten, the actual time is within this range.</p>

@@ -4,14 +4,13 @@ import { useMoveForecast } from '../../../api-hooks/forecasts.ts';
 import { useRunAction } from '../../../api-hooks/run-action.tsx';
 import { useRatings } from '../../../api-hooks/placement.ts';
 import { ViewScript } from '../../../api-hooks/view-script.tsx';
-import { estimateText } from '../../../../simulation/domain/forecasts/forecast.ts';
 import type { HostId, VmId } from '../../../../simulation/domain/ids.ts';
 import { bestHost } from '../../../../simulation/domain/load/placement.ts';
 import { refusalText, type Refusal } from '../../../../simulation/domain/refusals.ts';
 import { reasonAndNext } from '../../../../simulation/domain/refusals/refusal-info.ts';
 import type { MoveForecast } from '../../../../simulation/domain/machines/vm-move.ts';
 import { HostChooser } from '../../../components/placement/host-chooser.tsx';
-import { formatDuration, formatMB } from '../../../../lib/format/format.ts';
+import { formatMB } from '../../../../lib/format/format.ts';
 import { useDatacenter, useEntity, useNameOf } from '../../../store/hooks.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
 import { ActionDialog } from '../../../components/action-dialog.tsx';
@@ -20,6 +19,7 @@ import { ForecastSentence } from '../../../ui/controls/forecast-sentence.tsx';
 import { useChoice } from '../../../ui/input/use-choice.ts';
 import { ForecastWarnings } from '../../../components/forecast-warnings.tsx';
 import { CONVERSION_LEAVES_OUT } from '../../../../simulation/domain/vmware/conversion.ts';
+import { Estimate } from '../../../components/estimate.tsx';
 import './convert-dialog.css';
 
 /** Hyper-V hosts are rated as for a new virtual machine with the same hardware. */
@@ -116,8 +116,8 @@ function Copy({ to, forecast }: { to: HostId; forecast: MoveForecast }) {
   return (
     <ForecastSentence>
       Copying {formatMB(filesMB)} to {lun ? nameOf(lun) : `a new LUN of ${formatMB(newLun.sizeMB)}`} will take{' '}
-      <strong>{duration ? estimateText(duration, formatDuration) : 'a time that cannot be predicted'}</strong>
-      .{clustered && cluster && ` The virtual machine will be highly available in ${nameOf(cluster)}.`}
+      <Estimate of={duration} />.
+      {clustered && cluster && ` The virtual machine will be highly available in ${nameOf(cluster)}.`}
     </ForecastSentence>
   );
 }

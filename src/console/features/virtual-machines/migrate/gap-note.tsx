@@ -1,5 +1,5 @@
 import type { MigrationForecast } from '../../../api-hooks/forecasts.ts';
-import { estimateText, type MigrationParts } from '../../../../simulation/domain/forecasts/forecast.ts';
+import { type MigrationParts } from '../../../../simulation/domain/forecasts/forecast.ts';
 import { HIDDEN } from '../../../../simulation/domain/terms/hidden.ts';
 import { priceText } from '../../../../simulation/domain/forecasts/move-price.ts';
 import { useDatacenter, useNameOf } from '../../../store/hooks.tsx';
@@ -8,6 +8,7 @@ import { PhaseBar, type Phase } from '../../../ui/controls/phase-bar.tsx';
 import type { TargetChoice } from './choices.ts';
 import { longest, seconds, type MigrationMethod } from '../details/phases.ts';
 import { ForecastWarnings } from '../../../components/forecast-warnings.tsx';
+import { Estimate } from '../../../components/estimate.tsx';
 
 type GapNoteProps = {
   parts: readonly TargetChoice[];
@@ -49,8 +50,8 @@ function Outcome({ forecast, several, kind }: OutcomeProps) {
         <>
           <ForecastSentence>
             {several ? ALL_DONE[kind] : `${nameOf(slowest!.vm)} will be unavailable for`}{' '}
-            <strong>{estimateText(several ? forecast.all : (slowest!.downtime ?? downtime), seconds)}</strong>
-            .{forecast.price && ` ${priceText(forecast.price)}`}
+            <Estimate of={several ? forecast.all : (slowest!.downtime ?? downtime)} format={seconds} />.
+            {forecast.price && ` ${priceText(forecast.price)}`}
           </ForecastSentence>
           {slowest?.parts && (
             <PhaseBar label={`Migration of ${nameOf(slowest.vm)}`} phases={barOf(slowest.parts, kind)} />

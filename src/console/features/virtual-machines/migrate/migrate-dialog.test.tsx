@@ -60,7 +60,7 @@ describe('migrating one machine', () => {
   it('given a preselected node, then the gap that users notice is shown', async () => {
     await opened(['VM01']);
     expect(radio('NODE2').checked).toBe(true);
-    expect(dialog().getByRole('status').textContent).toMatch(/^VM01 will be unavailable for \d+\.\d s\./);
+    expect(dialog().getByRole('status').textContent).toMatch(/^VM01 will be unavailable for \d+\.\d\ss\./);
   });
 
   it('given a cluster file system, then no LUN is said to move', async () => {
@@ -110,7 +110,7 @@ describe('migrating one machine', () => {
     fireEvent.click(radio('NODE3'));
     const forecastText = dialog()
       .getByRole('status')
-      .textContent?.match(/(\d+\.\d) s/)?.[1];
+      .textContent?.match(/(\d+\.\d)\ss/)?.[1];
     fireEvent.click(button());
     await waitFor(() => expect(onClose).toHaveBeenCalledOnce());
     const migration = Object.values(engine.world.migrations)[0]!;
@@ -234,7 +234,7 @@ describe('migrating several machines', () => {
       vm: (i) => ({ antiAffinity: i < 2 ? ['Pair'] : [] }),
     });
     expect(radio('Spread over 2 nodes').checked).toBe(true);
-    const all = /^All virtual machines will be available again in (\d+\.\d) s\./;
+    const all = /^All virtual machines will be available again in (\d+\.\d)\ss\./;
     await waitFor(() => expect(dialog().getByRole('status').textContent).toMatch(all));
     const [, told] = all.exec(dialog().getByRole('status').textContent)!;
     fireEvent.click(dialog().getByRole('button', { name: 'Migrate 2 of 2 to 2 nodes' }));
@@ -308,7 +308,7 @@ describe('live or quick', () => {
 
   it('given a cluster of R2, then live is preselected, and its pause and time are those that it takes', async () => {
     const { engine, onClose, runUntil } = await opened(['VM01'], { os: '2008R2' });
-    const forecastPattern = /^Live migration takes (\d+\.\d) s, including (\d+\.\d) s of downtime/;
+    const forecastPattern = /^Live migration takes (\d+\.\d)\ss, including (\d+\.\d)\ss of downtime/;
     await waitFor(() => expect(way(/^Live/).parentElement!.textContent).toMatch(forecastPattern));
     const [, whole, pause] = forecastPattern.exec(way(/^Live/).parentElement!.textContent!)!;
     expect(way(/^Live/).checked).toBe(true);
@@ -332,7 +332,7 @@ describe('live or quick', () => {
   it('given several, then they go live one after another, and those that wait say so', async () => {
     const { engine, host, runUntil, store } = await opened(['VM01', 'VM02'], { os: '2008R2' });
     fireEvent.click(radio('NODE3'));
-    const all = /All migrations will be finished in (\d+\.\d) s/;
+    const all = /All migrations will be finished in (\d+\.\d)\ss/;
     await waitFor(() => expect(dialog().getByRole('status').textContent).toMatch(all));
     const [, told] = all.exec(dialog().getByRole('status').textContent)!;
     fireEvent.click(dialog().getByRole('button', { name: 'Live migrate 2 of 2 to NODE3' }));

@@ -1,11 +1,10 @@
 /** The forecast of a move with the files: its duration, and whether the virtual machine keeps running. */
-import { estimateText } from '../../../../simulation/domain/forecasts/forecast.ts';
 import type { HostId, VmId } from '../../../../simulation/domain/ids.ts';
 import type { MoveForecast } from '../../../../simulation/domain/machines/vm-move.ts';
-import { formatDuration } from '../../../../lib/format/format.ts';
 import { useEntity, useNameOf } from '../../../store/hooks.tsx';
 import { FormProblem } from '../../../ui/controls/form-row.tsx';
 import { ForecastSentence } from '../../../ui/controls/forecast-sentence.tsx';
+import { Estimate } from '../../../components/estimate.tsx';
 
 export function MoveForecastNote({
   vm,
@@ -23,9 +22,7 @@ export function MoveForecastNote({
   const cluster = useEntity('hosts', to)?.cluster;
   if (refusal) return null;
   if (failure !== null) return <FormProblem>This job would fail. {failure}</FormProblem>;
-  const time = (
-    <strong>{duration ? estimateText(duration, formatDuration) : 'a time that cannot be predicted'}</strong>
-  );
+  const time = <Estimate of={duration} />;
   const copied = forecast.live && to !== null && to !== machine?.lastHost ? 'files and memory' : 'files';
   const work = transfer === 'san' ? 'its LUNs move to the target' : `its ${copied} are copied`;
   return (

@@ -65,7 +65,7 @@ test('given the wholesaler, when its storage is recovered in a worse order, then
   await test.step('the debrief compares with the runbook', async () => {
     const debrief = debriefOf(page);
     await expect(debrief.getByRole('heading', { name: 'You restored FILE before RDS1.' })).toBeVisible();
-    await expect(debrief).toContainText(/Order entry is back 5(\.\d)? h later/);
+    await expect(debrief).toContainText(/Order entry is back 5(\.\d)?\sh later/);
     expect(await axeFindings(page)).toEqual([]);
     await debrief.getByRole('button', { name: 'Back to your datacenter' }).click();
     await expect(practice).toBeVisible();

@@ -249,14 +249,26 @@ const ofCost = (engine: Engine, { now, services, stretches, outages }: Trace): s
   );
 };
 
-/** An incident must span its whole outages, and a machine that a fault left without a node is not down as planned. */
-const ofOvertaken = (engine: Engine, { outages }: Trace): string[] => {
+/**
+ * An incident must span its whole outages, except while another machine of the service kept everyone working. A machine
+ * that a fault left without a node is not down as planned.
+ */
+const ofOvertaken = (engine: Engine, { outages, stretches }: Trace): string[] => {
   const { vms, groups, clusters, resources, history } = engine.world;
   const incidents = answer(engine, 'incidents', {});
   const services = answer(engine, 'services', {}).items;
   return outages.flatMap(({ vm, name, from, to, ms, planned }) => {
     // Another incident can include this machine, and this instant through a different machine.
     const own = incidents.filter((it) => it.vms.includes(vm) && it.outagesFrom.includes(from));
+    const isCoveredUntil = (end: SimMs) => {
+      const caused = stretches.filter(
+        (it) =>
+          it.from < end &&
+          causesOf(it).some((one) => one.kind === 'down' && one.member === vm && one.since === from),
+      );
+      const hasStandIn = Boolean(vms[vm]?.guestCluster) || caused.some((it) => it.from <= from);
+      return hasStandIn && caused.every(({ lost }) => lost === 0);
+    };
     const { group, resource } = to === null ? vms[vm] : { group: null, resource: null };
     const cluster = group === null ? undefined : clusters[groups[group].cluster];
     const isStopped = cluster?.component === null;
@@ -267,7 +279,11 @@ const ofOvertaken = (engine: Engine, { outages }: Trace): string[] => {
     return untrue(
       {
         'length of an incident':
-          own.length === 0 || own.some((it) => it.from <= from && (it.to === null || it.waitMs >= ms)),
+          own.length === 0 ||
+          own.some(
+            (it) =>
+              (it.from <= from || isCoveredUntil(it.from)) && (it.unavailable.length > 0 || it.waitMs >= ms),
+          ),
         'plan of a stranded machine': !(planned && isByFault),
         'plan of a service':
           !isStranded || !services.some((it) => it.trouble?.cause === `${name} is down as planned`),

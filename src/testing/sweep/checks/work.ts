@@ -95,6 +95,16 @@ const isInTheWay = (
   return own.some((it) => it.id === id || it.replication?.to === id || arrays[id].replication?.to === it.id);
 };
 
+const isDown = (id: string, { world: { vms, servers, sites, now } }: Engine): boolean => {
+  if (!Object.hasOwn(servers, id)) return Boolean(vms[id]?.outage);
+  const { vm, site, reachableAt, stopped, damage } = servers[id];
+  const isGone =
+    vm === null
+      ? reachableAt > now || Boolean(damage ?? (site && sites[site].down))
+      : Boolean(vms[vm]?.outage);
+  return isGone || stopped.length > 0;
+};
+
 const ofPicture = (engine: Engine, { services }: WorkStatus, items: Items): string[] => {
   const state = consoleOf(engine).state();
   const { tables } = state;
@@ -106,7 +116,11 @@ const ofPicture = (engine: Engine, { services }: WorkStatus, items: Items): stri
     const piles = ways.filter((way) => way.tile === key && way.tone === 'error');
     const isAtCause = ({ name, trouble, machines }: ServiceStatus) => {
       const isReconnecting = own.find((it) => it.name === name)!.awaited?.reconnectsAt;
-      const ends = (isReconnecting ? machines : [trouble!.member]).map(
+      // The service may wait for another of its machines that is down: one that returns sooner, or never.
+      const others = items
+        .flatMap((it) => (it.machines.some((id) => id === trouble!.member) ? it.machines : []))
+        .filter((id) => isDown(id, engine));
+      const ends = (isReconnecting ? machines : [trouble!.member, ...others]).map(
         (id) => (id && machineOfMember(tables, id)) ?? null,
       );
       const known = ends.map((id) => (id && tables.vms.has(id) ? id : null));

@@ -16,10 +16,12 @@ import {
 } from '../../../domain/diagnosis/wording.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import type { DescribedPlan } from '../../../domain/outages/recovery-plan.ts';
+import type { Server } from '../../../domain/records/hardware.ts';
 import { causesOf } from '../../../domain/services/causes-text.ts';
 import { recoveryMs } from '../../../domain/services/intervals.ts';
 import type { MemberDown, ServiceInterval } from '../../../domain/services/service.ts';
 import { intervalCauseText, subjectsText } from '../../../domain/services/text.ts';
+import type { SimMs } from '../../../domain/units.ts';
 import type { Sliced } from '../../../../lib/slices.ts';
 import { servicesIn } from '../../business/services/defined.ts';
 import { expectedIntervals } from '../../business/services/states.ts';
@@ -67,6 +69,14 @@ const ofService = (
 
 const FAULTS_OF_ROLES = { directory: 'dcDown', dns: 'dnsDown' };
 
+/** Says what ends the wait for a server that has no fault of its own. */
+const returnText = ({ loss, reachableAt, stopped }: Server, now: SimMs): string => {
+  if (loss) return 'It lost its disks, and must be restored or reinstalled.';
+  return stopped.length > 0
+    ? 'Restore the power of its site.'
+    : `It will respond within ${approximateTimeText(reachableAt - now)}.`;
+};
+
 const ofServer = (cause: MemberDown, { world, textContext }: Context): FoundProblem => {
   const { member, role } = cause;
   const server = allOf(world.servers).find(({ id, vm }) => id === member || vm === member)!;
@@ -78,9 +88,7 @@ const ofServer = (cause: MemberDown, { world, textContext }: Context): FoundProb
     ...OF_NO_MACHINE,
     kind: 'serverDown',
     reason: `${capitalized(subjectsText([cause], textContext.nameOf))} does not respond.`,
-    next: active
-      ? `${repairText(active.fault, textContext)}.`
-      : `It will respond within ${approximateTimeText(server.reachableAt - world.now)}.`,
+    next: active ? `${repairText(active.fault, textContext)}.` : returnText(server, world.now),
   };
 };
 

@@ -13,6 +13,7 @@ import { buildApp, weighApp } from './app-build.ts';
 import { measureRoundTrip } from './app-rows.ts';
 import { PAGE_MEASURES } from './console/measures.ts';
 import { launchChromium, withServer } from './chromium.ts';
+import { ENGINE_MEASURES } from './engine-measures.ts';
 import { engineRows, frameRows, memoryRows } from './engine-rows.ts';
 import { largeClusterRows } from './large-cluster.ts';
 import { placementRows } from './placement-rows.ts';
@@ -120,6 +121,8 @@ const sections: Record<string, () => Promise<Row[]>> = {
   'weak-points': () => weakPointRows(quick),
   disasters: disasterRows,
   continuity: continuityRows,
+  diagnose: async () => ENGINE_MEASURES.diagnose(),
+  commands: async () => ENGINE_MEASURES.commands(),
   chromium: () => inBrowser((browser) => chromiumRows(browser, quick)),
   app: appRows,
   ...Object.fromEntries(pageSections),

@@ -1,10 +1,17 @@
 /**
- * The measures in Node that any checkout can be put to: `node bench/engine-tasks.ts TASK [CHECKOUT]` prints the rows of one
+ * The measures in Node that any checkout can be put to: `node bench/engine-tasks.ts TASK [CHECKOUT] [FILE]` prints the rows of one
  * as JSON. They use the processor time of the thread, which other work on the computer hardly changes, and queue entries.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import type * as Arguments from '../src/cli/arguments.ts';
+import type { CliEnvironment } from '../src/cli/input.ts';
+import type * as Lab from '../src/cli/lab.ts';
+import type * as Continuity from '../src/cli/run-continuity.ts';
+import type * as Recommend from '../src/cli/run-recommend.ts';
+import { formatCount } from '../src/lib/format/format.ts';
+import { companyFile, ordersFor, type CompanyEvent } from '../src/testing/datacenters/company.ts';
 import type * as Inquiries from '../src/plan/inventory-facts/worker/inquire.ts';
 import type * as Designs from '../src/plan/cost/worker/table.ts';
 import type * as Exports from '../src/plan/cost/worker/testing/exports.ts';
@@ -21,7 +28,7 @@ import type * as Parser from '../src/simulation/scenario/parse.ts';
 import type * as Churn from './play-engine.ts';
 import { median, msOf, infoRow, type Row } from './row.ts';
 
-const [task, root = join(import.meta.dirname, '..')] = process.argv.slice(2);
+const [task, root = join(import.meta.dirname, '..'), file] = process.argv.slice(2);
 
 /** A module of the checkout, by the paths that it has had. */
 const moduleAt = <T>(...paths: string[]): Promise<T> => {
@@ -149,7 +156,40 @@ const designs = async (): Promise<Row[]> => {
   ];
 };
 
+type Command = (args: Arguments.RunArguments, environment: CliEnvironment) => number | Promise<number>;
+
+/** A command on a company, in code that is loaded but has not run. A third argument names a file to use instead. */
+const command = (words: string, machines: number, event?: CompanyEvent) => async (): Promise<Row[]> => {
+  const [name, ...options] = words.split(' ');
+  const { readArguments } = await moduleAt<typeof Arguments>('src/cli/arguments.ts');
+  const { lab } = await moduleAt<typeof Lab>('src/cli/lab.ts');
+  const { runContinuity } = await moduleAt<typeof Continuity>('src/cli/run-continuity.ts');
+  const { runRecommend } = await moduleAt<typeof Recommend>('src/cli/run-recommend.ts');
+  const args = [name, 'company.json', ...options];
+  const read = readArguments(args);
+  if (!read.ok) throw new Error(read.reason);
+  const run: Command =
+    { continuity: runContinuity, recommend: runRecommend }[name] ?? ((_, it) => lab(args, it));
+  const company = file ? (JSON.parse(readFileSync(file, 'utf8')) as object) : companyFile(machines);
+  const bytes = Buffer.from(JSON.stringify({ ...company, ...(event && ordersFor(event)) }));
+  const before = process.threadCpuUsage();
+  const code = await run(read.value, { read: () => bytes, write: () => {}, out: () => {}, err: () => {} });
+  const { user, system } = process.threadCpuUsage(before);
+  const what = `${name}${event ? ` after ${event}` : ''}, ${formatCount(machines)} VMs`;
+  return [infoRow(what, (user + system) / 1_000, 'ms', `once, without the start; exit code ${code}`)];
+};
+
+const RECOMMEND = 'recommend --targets standard --workers 1';
+
 const TASKS = {
+  'fire-150': command('diagnose --until 5m', 150, 'a fire'),
+  'fire-1500': command('diagnose --until 5m', 1_500, 'a fire'),
+  'ransomware-150': command('diagnose --until 5m', 150, 'ransomware'),
+  'ransomware-1500': command('diagnose --until 5m', 1_500, 'ransomware'),
+  'continuity-15': command('continuity', 15),
+  'continuity-150': command('continuity', 150),
+  'recommend-15': command(RECOMMEND, 15),
+  'recommend-150': command(RECOMMEND, 150),
   'churn-1024': churn(16, 1_024),
   'churn-8000': churn(400, 8_000),
   'churn-25000': churn(1_000, 25_000),

@@ -94,7 +94,7 @@ describe('the versions of a rule', () => {
 describe('what always holds', () => {
   it('has every rule once, in order', () => {
     expect(ALWAYS.map(({ number }) => number)).toEqual([
-      ...numbered('I', 42),
+      ...numbered('I', 43),
       ...numbered('L', 10),
       ...numbered('G', 2),
     ]);

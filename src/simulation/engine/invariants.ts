@@ -6,10 +6,14 @@ import { controllers, mountPoints, storage, timeInvariants } from './invariants/
 import { evicted } from './invariants/nodes.ts';
 import { sites } from './invariants/sites.ts';
 import { connections, counts, memoryFiles, records, vmsAndHosts } from './invariants/virtual-machines.ts';
+import { staleIndexesIn } from './kernel/indexes.ts';
 import type { World } from './kernel/world.ts';
 import { hypervisors } from './invariants/esx.ts';
 import { pools } from './invariants/pools.ts';
 import { replicas } from './invariants/replicas.ts';
+
+const indexes: InvariantCheck = (world) =>
+  staleIndexesIn(world).map((kind) => `I-43 an index of the ${kind} differs from their table`);
 
 const CHECKS: readonly InvariantCheck[] = [
   timeInvariants,
@@ -30,6 +34,7 @@ const CHECKS: readonly InvariantCheck[] = [
   counts,
   records,
   guestClusters,
+  indexes,
 ];
 
 /** Returns the violated invariants of a settled world; empty if all hold. */

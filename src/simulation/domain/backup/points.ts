@@ -3,7 +3,7 @@
  * (R-2101).
  */
 import { WEEKDAYS } from '../business-figures/working-hours.ts';
-import { timeOfDay } from '../clusters/failback.ts';
+import { timeOfDay, twoDigitsAt } from '../clusters/failback.ts';
 import type { ArrayId, VmId } from '../ids.ts';
 import { daysIntoMonth, localMs, weekdayOf } from '../load/curves.ts';
 import { DAY, HOUR, MINUTE, type SimMs } from '../units.ts';
@@ -41,7 +41,7 @@ const dayOf = (startsAt: string, at: SimMs): number => Math.floor((localMs(start
 
 /** Returns the last scheduled time up to `at`. The schedule also applies before the start, so it may be negative. */
 export const lastScheduled = (store: Schedule, startsAt: string, at: SimMs): SimMs => {
-  const [hours, minutes] = store.firstAt.split(':').map(Number);
+  const [hours, minutes] = [twoDigitsAt(store.firstAt, 0), twoDigitsAt(store.firstAt, 3)];
   const days = store.weekday ? WEEKDAYS.indexOf(store.weekday) - weekdayOf(dayOf(startsAt, 0)) : 0;
   const first = days * DAY + hours * HOUR + minutes * MINUTE - timeOfDay(startsAt);
   return first + Math.floor((at - first) / intervalOf(store)) * intervalOf(store);
@@ -120,8 +120,13 @@ export function* eachPoint(
   const exists = (at: SimMs) =>
     at > (machine.createdAt ?? -Infinity) && !store.lost.some((lost) => isAmongLost(lost, at));
   const finest = scheduleFor(store, machine.id);
+  const goneUntil = store.lost.reduce(
+    (last, lost) => (lost.after === null ? Math.max(last, lost.until) : last),
+    machine.createdAt ?? -Infinity,
+  );
   let until = clock.now;
   for (let left = pointCountOf(store); left > 0; left -= 1) {
+    if (until <= goneUntil) return;
     const base = lastWritten(store, until);
     if (exists(base)) {
       for (let at = lastWritten(finest, until); at > base; at = lastWritten(finest, at - 1))

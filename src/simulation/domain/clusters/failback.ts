@@ -4,11 +4,15 @@ import { DAY, HOUR, type SimMs } from '../units.ts';
 /** Full hours, 0 to 23. A start after the end spans midnight; equal values mean that single hour. */
 export type FailbackWindow = { start: number; end: number };
 
+const ZERO = 48;
+
+/** Reads two digits. Every point of every backup needs the time of day, and splitting the text took half of a recovery. */
+export const twoDigitsAt = (text: string, at: number): number =>
+  10 * (text.charCodeAt(at) - ZERO) + text.charCodeAt(at + 1) - ZERO;
+
 /** Milliseconds since midnight, of a local date and time `YYYY-MM-DDTHH:MM:SS`. */
-export const timeOfDay = (local: string): SimMs => {
-  const [hours, minutes, seconds] = local.slice(11, 19).split(':').map(Number);
-  return hours * HOUR + (minutes * 60 + seconds) * 1_000;
-};
+export const timeOfDay = (local: string): SimMs =>
+  twoDigitsAt(local, 11) * HOUR + (twoDigitsAt(local, 14) * 60 + twoDigitsAt(local, 17)) * 1_000;
 
 const sinceOpening = ({ start }: FailbackWindow, time: SimMs): SimMs => (time + DAY - start * HOUR) % DAY;
 

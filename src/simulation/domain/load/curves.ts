@@ -1,5 +1,5 @@
 /** How the work of users rises and falls over a day, a week and a month. All figures are our own model. */
-import { timeOfDay } from '../clusters/failback.ts';
+import { timeOfDay, twoDigitsAt } from '../clusters/failback.ts';
 import { DAY, HOUR, type SimMs } from '../units.ts';
 
 export const CURVE_KEYS = ['flat', 'office', 'shop', 'web', 'road', 'batch', 'post'] as const;
@@ -51,7 +51,8 @@ const firstDayOf = (months: number): number => {
 
 /** Milliseconds from 1970 to a local date and time `YYYY-MM-DDTHH:MM:SS`. The engine may not use `Date`. */
 export const localMs = (local: string): number => {
-  const [year, month, day] = local.slice(0, 10).split('-').map(Number);
+  const year = 100 * twoDigitsAt(local, 0) + twoDigitsAt(local, 2);
+  const [month, day] = [twoDigitsAt(local, 5), twoDigitsAt(local, 8)];
   return (firstDayOf(12 * year + month - 1) + day - 1) * DAY + timeOfDay(local);
 };
 

@@ -56,6 +56,21 @@ export const loadMomentsOf = ({ startsAt, seed, timing }: LoadClock): ((at: SimM
   };
 };
 
+/** The busiest hour of a Monday at the end of a month. */
+export const PEAK: LoadMoment = {
+  levels: Object.fromEntries(
+    CURVE_KEYS.map((key) => {
+      const { peak, weekend } = CURVES[key];
+      return [key, { ofPeak: 1, ofAverage: peak * Math.max(weekend, key === 'office' ? MONDAY_MORNING : 1) }];
+    }),
+  ) as LoadMoment['levels'],
+  isMonthEnd: true,
+  noise: null,
+};
+
+export const isWithinPeak = ({ levels, growth }: LoadMoment): boolean =>
+  !growth && CURVE_KEYS.every((key) => levels[key].ofPeak <= 1);
+
 const noiseIn = (hash: number, slot: number): number =>
   1 - NOISE + (2 * NOISE * mix(hash ^ mix(slot))) / 4_294_967_296;
 
@@ -126,6 +141,9 @@ export type LoadedVm = Workload & { readonly phase: Readonly<Vm['phase']> };
 
 export const vmLoad = (vm: LoadedVm, moment: LoadMoment): Load =>
   loadDuring(cpuActivityOf(vm.phase), vm, moment);
+
+/** No moment within the peak keeps more processors busy. */
+export const maxProcessorsOf = (vm: LoadedVm): number => (1 + NOISE) * vmLoad(vm, PEAK).processors;
 
 /** Returns the utilization of a machine's virtual processors. */
 export const vmCpuPercent = (vm: LoadedVm, moment: LoadMoment): number =>

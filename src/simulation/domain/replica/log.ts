@@ -3,8 +3,7 @@
  * is updated before any input changes, so the load and the share of the link have been constant since then.
  */
 import { timeOfDay } from '../clusters/failback.ts';
-import { CURVE_KEYS, CURVES } from '../load/curves.ts';
-import { loadMomentsOf, workingLoad, type LoadMoment } from '../load/utilization.ts';
+import { loadMomentsOf, workingLoad, type LoadMoment, PEAK } from '../load/utilization.ts';
 import { advanceBacklog, backlogMB, writesMBs, type BacklogQueue } from '../array-replication/backlog.ts';
 import { HOUR, MINUTE, SECOND, type SimMs } from '../units.ts';
 import {
@@ -67,18 +66,6 @@ const writesIn = ({ app, curve, iops }: ReplicaLoad, moment: LoadMoment): number
   writesMBs(
     workingLoad({ id: 'vm:0', app, vcpus: 1, ramMB: 0, load: { curve, iops }, surge: null }, moment).iops,
   );
-
-/** The busiest hour of a Monday at the end of a month. */
-const PEAK: LoadMoment = {
-  levels: Object.fromEntries(
-    CURVE_KEYS.map((key) => {
-      const { peak, weekend } = CURVES[key];
-      return [key, { ofPeak: 1, ofAverage: peak * Math.max(weekend, key === 'office' ? 1.15 : 1) }];
-    }),
-  ) as LoadMoment['levels'],
-  isMonthEnd: true,
-  noise: null,
-};
 
 /** Returns the highest write rate of a load, MB/s. */
 export const peakMBs = (load: ReplicaLoad): number => writesIn(load, PEAK);

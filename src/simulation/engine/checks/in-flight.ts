@@ -4,10 +4,12 @@ import { vmMemoryMB } from '../../domain/hosts/memory.ts';
 import { clusterRolesOf } from '../../domain/roles/settings.ts';
 import { assignedMB } from '../hyperv/memory.ts';
 import type { ReadWorld } from '../kernel/context.ts';
-import { allOf } from '../kernel/small-tables.ts';
+import { indexBy } from '../kernel/indexes.ts';
 
-export const liveNow = (world: ReadWorld) =>
-  allOf(world.migrations).filter(({ live, endedAt }) => live !== null && endedAt === null);
+export const { records: liveNow } = indexBy(
+  'migrations',
+  ({ live, endedAt }) => live !== null && endedAt === null,
+);
 
 export const liveLimit = (world: ReadWorld, host: HostId): number => {
   const { cluster } = world.hosts[host];

@@ -1,7 +1,6 @@
 /** Preconditions for creating or presenting a LUN (R-640 to R-642). */
 import type { ArrayId, ClusterId, HostId, LunId } from '../../domain/ids.ts';
 import { pathsOf } from '../../domain/storage/fabrics.ts';
-import { nameKey } from '../../domain/names.ts';
 import { worksInSites } from '../../domain/sites/new-site.ts';
 import { isApart } from '../../domain/sites/reach.ts';
 import { LUN_SIZES } from '../../domain/storage/volume-limits.ts';
@@ -11,7 +10,7 @@ import { lunsOfOwner, type LunOwner, ownerName } from '../cluster/storage/presen
 import { diskOf, isActiveNode } from '../cluster/resources/resource.ts';
 import { replicatedLuns } from '../hardware/array-pair.ts';
 import { reachesLun, serves } from '../hardware/lun-access.ts';
-import { arraysByFreeSpace, freeLunName, unallocatedMB, type NewLun } from '../hardware/new-lun.ts';
+import { arraysByFreeSpace, freeLunName, unallocatedMB, type NewLun, lunNamed } from '../hardware/new-lun.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { checkClusterIsUp, checkSettled, checkOwnerAnswers } from './cluster-checks.ts';
 import { checkInOrder, checkKnownHost, refuse, type CheckResult } from './command-rule.ts';
@@ -74,7 +73,7 @@ export const checkLunSize = (sizeMB: number): CheckResult => {
 };
 
 const checkNewName = (world: ReadWorld, name: string): CheckResult => {
-  const other = readAll(world.luns).find((lun) => nameKey(lun.name) === nameKey(name));
+  const other = lunNamed(world, name);
   return other ? refuse('lun-name-taken', 'name', { lun: other.name, free: freeLunName(world, name) }) : null;
 };
 

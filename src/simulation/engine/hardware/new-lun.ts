@@ -6,9 +6,10 @@ import { nameKey } from '../../domain/names.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
 import { newLun } from '../records/hardware.ts';
 import { serves } from './lun-access.ts';
-import { readAll, readEach } from '../kernel/small-tables.ts';
+import { readEach } from '../kernel/small-tables.ts';
 import type { VolumeLayout } from '../../domain/pools/pool.ts';
 import { largestNewVolumeMB } from '../../domain/pools/layouts.ts';
+import { indexBy } from '../kernel/indexes.ts';
 
 export type NewLun = { name: string; array: ArrayId; sizeMB: number; inPool?: VolumeLayout | undefined };
 
@@ -22,18 +23,21 @@ export const unallocatedMB = (world: ReadWorld, id: ArrayId, layout?: VolumeLayo
   return Math.max(0, capacityMB - allocatedMB(readEach(world.luns, luns)));
 };
 
+const lunsByName = indexBy('luns', ({ name }) => nameKey(name));
+
+export const lunNamed = (world: ReadWorld, name: string) => lunsByName.records(world, nameKey(name)).at(0);
+
 /**
  * Returns `wanted`, with a number appended if it is taken. The default is the first free name of LUN01, LUN02 and so
  * on.
  */
 export const freeLunName = (world: ReadWorld, wanted?: string): string => {
-  const taken = new Set(readAll(world.luns).map(({ name }) => nameKey(name)));
   const nameOf = (n: number): string => {
     if (wanted === undefined) return `LUN${String(n).padStart(2, '0')}`;
     return n === 1 ? wanted.slice(0, 63) : `${wanted.slice(0, 57)}-${n}`;
   };
   let n = 1;
-  while (taken.has(nameKey(nameOf(n)))) n += 1;
+  while (lunNamed(world, nameOf(n))) n += 1;
   return nameOf(n);
 };
 
@@ -45,8 +49,10 @@ export const arraysByFreeSpace = (world: ReadWorld): ArrayId[] =>
     .sort((a, b) => b.room - a.room)
     .map(({ id }) => id);
 
+const lunsByDiskNumber = indexBy('luns', ({ diskNumber }) => diskNumber);
+
 const freeDiskNumber = (world: ReadWorld): number => {
-  const taken = new Set(readAll(world.luns).map(({ diskNumber }) => diskNumber));
+  const taken = new Set(lunsByDiskNumber.keys(world));
   let number = 1;
   while (taken.has(number)) number += 1;
   return number;

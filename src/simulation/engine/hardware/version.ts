@@ -5,6 +5,7 @@ import { newestVersionOf } from '../../domain/versions/versions.ts';
 import type { ReadWorld, Ctx } from '../kernel/context.ts';
 import { allOf } from '../kernel/small-tables.ts';
 import { versionToStore, vmVersionOf } from '../../domain/machines/vm-versions.ts';
+import { indexBy } from '../kernel/indexes.ts';
 
 /** Returns the version whose features a host has. For a node, that is the functional level of its cluster (R-2002). */
 export const versionOn = (world: ReadWorld, id: HostId): ClusterOs => {
@@ -30,9 +31,10 @@ export const newerNodesOf = (world: ReadWorld, id: ClusterId): HostId[] => {
     .filter((host) => isAhead(world.hosts[host], cluster));
 };
 
+export const unclusteredByHost = indexBy('vms', ({ group, lastHost }) => group === null && lastHost);
+
 /** Returns the virtual machines without a role that a host has, running or not. */
-export const localVmsOf = (world: ReadWorld, host: HostId): VmId[] =>
-  allOf(world.vms).flatMap(({ id, group, lastHost }) => (group === null && lastHost === host ? id : []));
+export const localVmsOf = (world: ReadWorld, host: HostId): VmId[] => [...unclusteredByHost.ids(world, host)];
 
 /**
  * Preserves the configuration versions of virtual machines when `versionOn` of their host changes (R-2004). A record

@@ -22,6 +22,7 @@ import type { Ctx, ReadWorld } from '../kernel/context.ts';
 import { keyedRandom } from '../kernel/random.ts';
 import { shift } from '../kernel/series.ts';
 import type { World } from '../kernel/world.ts';
+import { indexBy } from '../kernel/indexes.ts';
 
 /** Returns the current memory state of each machine with Dynamic Memory on a host. */
 export const dynamicMemoryOn = (world: ReadWorld, host: HostId): Map<VmId, MemoryState> =>
@@ -48,10 +49,15 @@ export const memoryState = (world: ReadWorld, id: VmId): MemoryState => {
   );
 };
 
+const withDynamicMemory = indexBy(
+  'vms',
+  ({ dynamicMemory, phase }) => dynamicMemory !== null && vmHost(phase),
+);
+
 /** Returns the memory that a host's machines have beyond their guaranteed amounts, in MiB. */
 export const balloonedMB = (world: ReadWorld, host: HostId): number => {
   let sum = 0;
-  if (world.hosts[host].vms.some((id) => world.vms[id].dynamicMemory !== null))
+  if (withDynamicMemory.sum(world, host) > 0)
     for (const [id, state] of dynamicMemoryOn(world, host))
       sum += vmMemoryMB(state.assignedMB) - vmMemoryMB(guaranteedMB(world.vms[id]));
   return sum;

@@ -3,6 +3,7 @@ import type { LunId, VmId } from '../../domain/ids.ts';
 import { passThroughLuns } from '../../domain/machines/virtual-disks.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { readAll } from '../kernel/small-tables.ts';
+import { indexBy } from '../kernel/indexes.ts';
 
 const withRoots = (world: ReadWorld, lun: LunId | null): LunId[] =>
   lun === null ? [] : [lun, ...withRoots(world, world.luns[lun].mountedUnder)];
@@ -12,14 +13,14 @@ export const lunsNeededBy = (world: ReadWorld, vm: VmId): LunId[] => [
   ...new Set(world.vms[vm].luns.flatMap((lun) => withRoots(world, lun))),
 ];
 
-const mountedUnder = (world: ReadWorld, root: LunId): LunId[] =>
-  readAll(world.luns).flatMap(({ id, mountedUnder: under }) => (under === root ? id : []));
+/** Returns the LUNs that are mounted in folders of a LUN. */
+export const { ids: lunsMountedUnder } = indexBy('luns', ({ mountedUnder }) => mountedUnder);
 
 /** The virtual machines that need a LUN. */
 export const usersOf = (world: ReadWorld, lun: LunId): VmId[] => [
   ...world.luns[lun].vms,
   ...world.luns[lun].incoming,
-  ...mountedUnder(world, lun).flatMap((child) => usersOf(world, child)),
+  ...lunsMountedUnder(world, lun).flatMap((child) => usersOf(world, child)),
 ];
 
 /**
@@ -52,7 +53,10 @@ export const lunsGoingWith = (world: ReadWorld, vms: readonly VmId[]): LunId[] =
     readAll(world.vms).flatMap(({ id, disks }) => (own.has(id) ? [] : disks.map(({ parent }) => parent))),
   );
   const goes = (lun: LunId): boolean =>
-    owned.has(lun) && !world.luns[lun].replicas && !parents.has(lun) && mountedUnder(world, lun).every(goes);
+    owned.has(lun) &&
+    !world.luns[lun].replicas &&
+    !parents.has(lun) &&
+    lunsMountedUnder(world, lun).every(goes);
   return [...owned].filter(goes);
 };
 
@@ -65,9 +69,12 @@ export const storedOnMB = (
   { disks, checkpoints, luns }: Pick<ReadWorld['vms'][string], 'disks' | 'checkpoints' | 'luns'>,
   lun: LunId,
 ): number => {
-  const ofDisks = disks.flatMap((disk, i) =>
-    disk.lun === lun ? [disk.usedMB, ...checkpoints.map(({ files }) => files[i])] : [],
-  );
-  const ofMemory = luns[0] === lun ? checkpoints.map(({ memory }) => memory?.ramMB ?? 0) : [];
-  return [...ofDisks, ...ofMemory].reduce((sum, sizeMB) => sum + sizeMB, 0);
+  let sum = 0;
+  for (const [i, disk] of disks.entries()) {
+    if (disk.lun !== lun) continue;
+    sum += disk.usedMB;
+    for (const { files } of checkpoints) sum += files[i];
+  }
+  if (luns[0] === lun) for (const { memory } of checkpoints) sum += memory?.ramMB ?? 0;
+  return sum;
 };

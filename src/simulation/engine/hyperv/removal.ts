@@ -42,7 +42,7 @@ export const leaveCluster = (ctx: Ctx, id: VmId, cause: CauseId): void => {
   const [next] = vmsOf(world, group.id);
   if (next === undefined) {
     const cluster = ctx.edit('clusters', group.cluster);
-    cluster.groups = cluster.groups.filter((other) => other !== group.id);
+    cluster.groups = cluster.groups.toSpliced(cluster.groups.indexOf(group.id), 1);
     noteLeaving(ctx, group.owner);
     return erase(ctx, 'groups', group.id, { cause });
   }

@@ -10,6 +10,7 @@ import type { RequestName, Ctx, Rule, Rules } from './context.ts';
 import { editListenersOf } from './edit-listeners.ts';
 import { invalidateTable, readAll } from './small-tables.ts';
 import { eventsSince, trimHistory, noteEvent } from './history.ts';
+import { indexesOf, noteForIndexes } from './indexes.ts';
 import { invariant } from './invariant.ts';
 import {
   comesBefore,
@@ -125,7 +126,11 @@ export const createKernel = (
   const subscribersByEvent = new Map(Object.entries(wiring.subscribers));
 
   const listeners = editListenersOf(world);
-  let turn = 0;
+  const indexes = indexesOf(world, (kind) => changeSetOf(changeSets, kind).changed);
+  const nextTurn = (isRunning: boolean): void => {
+    indexes.turn += 1;
+    indexes.isRunning = isRunning;
+  };
   /** Without an ESX host, `emit` can skip looking up each event's machine or host. */
   let hasEsx = readAll(world.hosts).some(({ esx }) => esx);
 
@@ -177,7 +182,8 @@ export const createKernel = (
       const entity = changeSet.table[id];
       // The message is built only on failure, because this is the hottest line of the engine.
       if (entity === undefined) invariant(false, `${kind} has no ${id}`);
-      for (const listener of listeners) listener(kind, entity, turn);
+      for (const listener of listeners) listener(kind, entity, indexes.turn);
+      noteForIndexes(indexes, kind, id);
       noteChanged(changeSet, entity, id);
       return entity;
     },
@@ -186,6 +192,7 @@ export const createKernel = (
       const { id } = entity;
       changeSet.table[id] = entity;
       invalidateTable(changeSet.table);
+      noteForIndexes(indexes, kind, id);
       if (kind === 'hosts') hasEsx = readAll(world.hosts).some(({ esx }) => esx) || hasEsx;
       noteChanged(changeSet, entity, id);
     },
@@ -193,6 +200,7 @@ export const createKernel = (
       const changeSet = changeSetOf(changeSets, kind);
       delete changeSet.table[id];
       invalidateTable(changeSet.table);
+      noteForIndexes(indexes, kind, id);
       noteRemoved(changeSet, id);
     },
     watchFreezes: (because) => {
@@ -273,7 +281,8 @@ export const createKernel = (
     const changeSet = changeSetOf(changeSets, owner.kind);
     const entity = changeSet.table[owner.id];
     if (entity === undefined || entity.timer !== seq) return false;
-    for (const listener of listeners) listener(owner.kind, entity, turn);
+    for (const listener of listeners) listener(owner.kind, entity, indexes.turn);
+    noteForIndexes(indexes, owner.kind, owner.id);
     noteChanged(changeSet, entity, owner.id);
     entity.timer = null;
     return true;
@@ -290,7 +299,7 @@ export const createKernel = (
   };
 
   const process = (entry: QueueEntry): void => {
-    turn += 1;
+    nextTurn(true);
     if (entry.owner === null || claim(entry.owner, entry.seq)) runRule(entry.rule, entry.ids, entry.cause);
   };
 
@@ -329,18 +338,21 @@ export const createKernel = (
       invariant(entriesThisInstant <= MAX_PER_INSTANT, 'an instant comes to an end');
       process(entry);
     }
+    nextTurn(true);
     endInstant();
+    nextTurn(false);
     world.now = at;
   };
 
   return {
     ctx,
     as: (why, act) => {
-      turn += 1;
+      nextTurn(true);
       ctx.cause = why;
       try {
         return act(ctx);
       } finally {
+        nextTurn(false);
         ctx.cause = 0;
       }
     },

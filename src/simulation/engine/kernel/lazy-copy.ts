@@ -5,11 +5,12 @@
  * The original must not change while the copy is in use. A copy that outlives the call that made it must be made from a
  * snapshot.
  */
-import { KINDS } from '../../domain/records.ts';
+import { KINDS, type Kind } from '../../domain/records.ts';
 import { copy } from './copy.ts';
 import type { History } from './history.ts';
 import { listOf } from './list.ts';
 import { tieBreakerIn } from './kernel.ts';
+import { withFastTables } from './optimize-world.ts';
 import { newQueue, push, type Queue } from './queue.ts';
 import { readAll, readOne, readWith } from './small-tables.ts';
 import type { QueueEntry, World } from './world.ts';
@@ -20,12 +21,20 @@ const lazyTable = <T>(original: Readonly<Record<string, T>>): Record<string, T> 
   /** In insertion order, which follows the keys of the original. */
   const added = new Set<string>();
   const deleted = new Set<string>();
+  /** The list for `readAll`, with each entity's place in it. It is kept until one is added or removed. */
+  let listed: { all: unknown[]; places: Map<string, number> | null } | null = null;
+  const keep = (key: string, value: T): void => {
+    own.set(key, value);
+    if (listed === null) return;
+    listed.places ??= new Map((listed.all as { id: string }[]).map(({ id }, i) => [id, i]));
+    listed.all[listed.places.get(key)!] = value;
+  };
   const has = (key: string): boolean => own.has(key) || (Object.hasOwn(original, key) && !deleted.has(key));
   const read = (key: string): T | undefined => {
     const known = own.get(key);
     if (known !== undefined || !has(key)) return known;
     const value = copy(original[key]);
-    own.set(key, value);
+    keep(key, value);
     return value;
   };
   const keys = (): string[] => {
@@ -38,11 +47,13 @@ const lazyTable = <T>(original: Readonly<Record<string, T>>): Record<string, T> 
       get: (_, key) => (typeof key === 'string' ? read(key) : undefined),
       has: (_, key: string) => has(key),
       set: (_, key: string, value: T) => {
+        listed = null;
         if (!has(key)) added.add(key);
         own.set(key, value);
         return true;
       },
       deleteProperty: (_, key: string) => {
+        listed = null;
         own.delete(key);
         if (!added.delete(key)) deleted.add(key);
         return true;
@@ -55,10 +66,12 @@ const lazyTable = <T>(original: Readonly<Record<string, T>>): Record<string, T> 
   readWith(table, {
     one: (key) => own.get(key) ?? (deleted.has(key) ? undefined : readOne(original, key)),
     all: () => {
+      if (listed) return listed.all;
       const all: unknown[] = [];
       for (const entity of readAll(original) as readonly { id: string }[])
         if (!deleted.has(entity.id)) all.push(own.get(entity.id) ?? entity);
       for (const key of added) all.push(own.get(key));
+      listed = { all, places: null };
       return all;
     },
   });
@@ -108,4 +121,18 @@ export const lazyCopy = (world: World, isWanted: ((entry: QueueEntry) => boolean
     links: lazyTable(world.links),
     series: lazyTable(world.series),
   } as World;
+};
+
+/** Returns a copy with plain tables, for a play that will read most records: through a proxy, it takes a quarter longer. */
+export const wholeCopy = (world: World): World => {
+  const loose = copyNonTableParts(world);
+  const tableOf = (kind: Kind) =>
+    Object.fromEntries(readAll<{ id: string }>(world[kind]).map((it) => [it.id, copy(it)]));
+  const { links, series, queue, outages } = world;
+  return withFastTables({
+    ...loose,
+    ...Object.fromEntries(KINDS.map((kind) => [kind, tableOf(kind)])),
+    ...copy({ links, series, queue }),
+    outages: { ...loose.outages, dropped: copy(outages.dropped) },
+  } as World);
 };

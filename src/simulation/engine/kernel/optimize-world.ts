@@ -33,12 +33,13 @@ const internIds = (part: object, keys: ReadonlyMap<string, string>): void => {
   }
 };
 
-/** Returns a copy that simulates as fast as the original, whose id strings it shares. */
-export const playableCopy = (world: World): World => {
-  const made = copy(world);
-  tablesOf(made).forEach(asDictionary);
-  return made;
+export const withFastTables = (world: World): World => {
+  tablesOf(world).forEach(asDictionary);
+  return world;
 };
+
+/** Returns a copy that simulates as fast as the original, whose id strings it shares. */
+export const playableCopy = (world: World): World => withFastTables(copy(world));
 
 /** Makes a stored world simulate as fast as a freshly built one, without changing its content. */
 export const optimizeWorld = (world: World): World => {

@@ -13,6 +13,7 @@ import { copyNonTableParts } from './lazy-copy.ts';
 import { noteOrigin } from './origin.ts';
 import { allOf, invalidateTable } from './small-tables.ts';
 import type { World } from './world.ts';
+import { indexesOf } from './indexes.ts';
 
 type Entity = { id: string };
 
@@ -45,6 +46,7 @@ export function* onSnapshot<T>(world: World, read: (snapshot: World) => Sliced<T
       for (const entity of records[i]) tables[kind][entity.id] = copies.get(entity) ?? entity;
     }
     yield;
+    indexesOf(snapshot);
     return yield* read(snapshot);
   } finally {
     listeners.splice(listeners.indexOf(copyBeforeEdit), 1);

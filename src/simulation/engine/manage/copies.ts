@@ -46,7 +46,8 @@ export const datedClockIn = ({ datacenter, now }: ReadWorld) => ({
   clock: (at: SimMs) => dayTimeText(datacenter.startsAt, at, now),
 });
 
-type Lister = (world: ReadWorld, vm: Machine) => VmCopy[];
+/** `since`: a store may leave out the points that are older, except for its newest clean one. */
+type Lister = (world: ReadWorld, vm: Machine, since: SimMs) => VmCopy[];
 
 const lossSince = (world: ReadWorld, vm: Machine, at: SimMs): CopyLoss =>
   stopOf(vm) === null && isActive(vm.phase) ? { workLostMs: world.now - at } : backupLoss(vm, { at });
@@ -94,7 +95,7 @@ const manualBackups: Lister = (world, vm) => {
  * The retention removes no point while the files are lost. Of the many log backups, only the newest and the newest clean one
  * are listed.
  */
-const scheduledBackups: Lister = (world, vm) =>
+const scheduledBackups: Lister = (world, vm, since) =>
   allOf(world.stores).flatMap((store) => {
     const isKept = vm.loss !== undefined || store.pauses.some(({ to, array }) => to === null && !array);
     const { startsAt } = world.datacenter;
@@ -102,7 +103,11 @@ const scheduledBackups: Lister = (world, vm) =>
     const ofLogs = store.logs
       ? [pointsOfVm(world, store, vm).find(() => true), cleanPointOf(world, store, vm)]
       : [];
-    const points = new Set([...ofLogs.flatMap((at) => at ?? []), ...pointsOfVm(world, store, vm, false)]);
+    const points = new Set(ofLogs.flatMap((at) => at ?? []));
+    for (const at of pointsOfVm(world, store, vm, false)) {
+      points.add(at);
+      if (at <= since && !isEncrypted(vm, at)) break;
+    }
     return Array.from(points, (at): VmCopy => ({
       kind: 'backup',
       at,
@@ -237,7 +242,7 @@ const arrayCopy: Lister = (world, vm) => {
 };
 
 const LISTERS: Record<CopyKind, Lister> = {
-  backup: (world, vm) => [...manualBackups(world, vm), ...scheduledBackups(world, vm)],
+  backup: (...args) => [...manualBackups(...args), ...scheduledBackups(...args)],
   checkpoint: checkpoints,
   recoveryPoint: recoveryPoints,
   formerPrimary,
@@ -248,30 +253,45 @@ const LISTERS: Record<CopyKind, Lister> = {
 export const isOfReplication = ({ kind, access }: VmCopy): boolean =>
   kind !== 'backup' && kind !== 'checkpoint' && access !== 'afterCancel';
 
+const listedSince = (world: ReadWorld, vm: Machine, since: SimMs, kinds: readonly CopyKind[] = COPY_KINDS) =>
+  kinds.flatMap((kind) => LISTERS[kind](world, vm, since)).sort((a, b) => b.at - a.at);
+
+const withLossIn = (world: ReadWorld, vm: Machine) => (copy: VmCopy) =>
+  afterRecoveries(world, vm, copy, isOfReplication(copy));
+
 /** Returns the copies of a virtual machine, newest first. */
 export const copiesOf = (world: ReadWorld, vm: Machine, kinds: readonly CopyKind[] = COPY_KINDS): VmCopy[] =>
-  kinds
-    .flatMap((kind) => LISTERS[kind](world, vm))
-    .map((copy) => afterRecoveries(world, vm, copy, isOfReplication(copy)))
-    .sort((a, b) => b.at - a.at);
+  listedSince(world, vm, -Infinity, kinds).map(withLossIn(world, vm));
 
-/** Returns the copies that are not encrypted, the best first: a missing disk is worse than any lost time. */
-export const cleanCopiesOf = (world: ReadWorld, vm: Machine, kinds?: readonly CopyKind[]): VmCopy[] =>
-  copiesOf(world, vm, kinds)
+const bestFirst = (copies: VmCopy[]): VmCopy[] =>
+  copies
     .filter(({ isClean }) => isClean)
     .sort((a, b) => (a.missingDisks?.length ?? 0) - (b.missingDisks?.length ?? 0));
 
-export const isInReach = ({ access }: VmCopy): boolean => access !== 'none';
+/** Returns the copies that are not encrypted, the best first: a missing disk is worse than any lost time. */
+export const cleanCopiesOf = (world: ReadWorld, vm: Machine, kinds?: readonly CopyKind[]): VmCopy[] =>
+  bestFirst(copiesOf(world, vm, kinds));
+
+/** Returns the clean copies that are no older than `since`, without the work that each would lose. */
+export const cleanCopiesSince = (world: ReadWorld, vm: Machine, since: SimMs): Omit<VmCopy, 'workLostMs'>[] =>
+  listedSince(world, vm, since).filter(({ isClean, at }) => isClean && at >= since);
+
+export const isInReach = ({ access }: Pick<VmCopy, 'access'>): boolean => access !== 'none';
 
 /** Returns the best clean copy that the virtual machine can go back to, followed by a better one that is out of reach. */
 export const copiesToKeep = (world: ReadWorld, vm: Machine): VmCopy[] => {
-  const clean = cleanCopiesOf(world, vm);
-  return [...new Set([clean.find(isInReach), clean.at(0)])].filter((it) => it !== undefined);
+  const clean = bestFirst(listedSince(world, vm, Infinity));
+  return [...new Set([clean.find(isInReach), clean.at(0)])]
+    .filter((it) => it !== undefined)
+    .map(withLossIn(world, vm));
 };
 
 /** Returns the newest completed backup that is clean. */
 export const bestBackupOf = (world: ReadWorld, vm: Machine): VmCopy | undefined =>
-  cleanCopiesOf(world, vm, ['backup']).find(({ access }) => access !== 'afterBackup');
+  bestFirst(listedSince(world, vm, Infinity, ['backup']))
+    .filter(({ access }) => access !== 'afterBackup')
+    .map(withLossIn(world, vm))
+    .at(0);
 
 /** Says that a copy is encrypted, and which one to use instead. */
 export const encryptedCopyText = (world: ReadWorld, vm: Machine, copy: VmCopy): string => {

@@ -4,9 +4,10 @@
  */
 import { backupLoss, type Backup } from '../../domain/backup/backup.ts';
 import type { SimEvent, SimEventName } from '../../domain/events.ts';
-import type { SimEventId } from '../../domain/ids.ts';
+import type { SimEventId, VmId } from '../../domain/ids.ts';
 import type { CopyLoss } from '../../domain/array-replication/loss.ts';
 import { SECOND, type SimMs } from '../../domain/units.ts';
+import { cachedIn } from '../../../lib/cached-in.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { eventOf, eventsSince, type History } from '../kernel/history.ts';
@@ -32,17 +33,23 @@ const KINDS: ReadonlySet<SimEventName> = new Set([
 
 const isFromBackup = (kind: SimEventName): boolean => kind === 'backupRestored' || kind === 'vmRunsFromStore';
 
-/** The events of these kinds up to `next`, so that a play reads each event once. Trimming the history changes `from`. */
-const scans = new WeakMap<object, { from: SimEventId; next: SimEventId; events: SimEvent[] }>();
+/**
+ * The events of these kinds up to `next`, by machine, so that a play reads each event once. Those of arrays have no
+ * machine. Trimming the history changes `from`.
+ */
+type Scan = { from: SimEventId; next: SimEventId; events: Map<VmId | undefined, SimEvent[]> };
+const scans = new WeakMap<object, Scan>();
 
-const eventsIn = ({ history, nextFact }: ReadWorld): SimEvent[] => {
-  const known = scans.get(history);
-  const { next, events } =
-    known?.from === history.from && known.next <= nextFact ? known : { next: 0, events: [] };
-  if (next === nextFact) return events;
-  const all = [...events, ...eventsSince(history as History, next).filter(({ kind }) => KINDS.has(kind))];
-  scans.set(history, { from: history.from, next: nextFact, events: all });
-  return all;
+/** Returns those of a machine, and those of all arrays. */
+const eventsOf = ({ history, nextFact }: ReadWorld, vm: VmId): SimEvent[] => {
+  let scan = scans.get(history);
+  if (scan?.from !== history.from || scan.next > nextFact)
+    scans.set(history, (scan = { from: history.from, next: 0, events: new Map() }));
+  const { events, next } = scan;
+  for (const event of next < nextFact ? eventsSince(history as History, next) : [])
+    if (KINDS.has(event.kind)) cachedIn(events, event.ids.vm, () => []).push(event);
+  scan.next = nextFact;
+  return [...(events.get(vm) ?? []), ...(events.get(undefined) ?? [])].sort((a, b) => a.id - b.id);
 };
 
 /** A copy from the instant of a recovery, such as a former primary, has the data from before it. */
@@ -138,7 +145,7 @@ const concerns = (world: ReadWorld, vm: Machine, { ids }: SimEvent): boolean => 
 };
 
 const recoveriesOf = (world: ReadWorld, vm: Machine, before: SimEventId): Recovery[] => {
-  const own = eventsIn(world).filter((event) => event.id < before && concerns(world, vm, event));
+  const own = eventsOf(world, vm.id).filter((event) => event.id < before && concerns(world, vm, event));
   const recoveries: Recovery[] = [];
   for (const [i, { kind, at }] of own.entries()) {
     const to = wentBackTo(world, vm, own.slice(0, i + 1), recoveries);

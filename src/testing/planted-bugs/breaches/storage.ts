@@ -179,4 +179,12 @@ export const STORAGE_BREACHES: readonly Breach[] = [
     first(runAction('suspendVmReplication', { vm: 'vm:1' }), aMinute),
     { but: (scenario) => void Object.assign(scenario, productDatacenter('replica')) },
   ),
+  breach(
+    'I-43',
+    'the indexes are not told of changes',
+    ['kernel/indexes.ts', 'noteForIndexes'],
+    () => () => undefined,
+    first(runAction('suspendVmReplication', { vm: 'vm:1' }), aMinute),
+    { but: (scenario) => void Object.assign(scenario, productDatacenter('replica')) },
+  ),
 ];

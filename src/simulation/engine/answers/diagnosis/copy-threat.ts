@@ -14,10 +14,17 @@ import type { ReadWorld } from '../../kernel/context.ts';
 import { lazyCopy } from '../../kernel/lazy-copy.ts';
 import { readAll } from '../../kernel/small-tables.ts';
 import type { World } from '../../kernel/world.ts';
-import { cleanCopiesOf, copiesToKeep, datedClockIn, isInReach } from '../../manage/copies.ts';
+import {
+  cleanCopiesOf,
+  cleanCopiesSince,
+  copiesToKeep,
+  datedClockIn,
+  isInReach,
+} from '../../manage/copies.ts';
 import { engineOn } from '../../wiring/core.ts';
 import { lazyEngineParts } from '../../wiring/lazy-rules.ts';
 import { wiring } from '../../wiring/wiring.ts';
+import { checkCommand, NO_DRY_RUN } from '../offers/refusal.ts';
 
 /** Long enough for a repaired host to boot and replicate again. A play also waits for the action's job. */
 export const HORIZON_MS = 20 * MINUTE;
@@ -39,8 +46,11 @@ const cleanIn = (world: ReadWorld, vm: VmId): VmCopy[] =>
 
 /** Returns until when there is a copy as good as this one, or null if the virtual machine no longer needs it. */
 const lastsUntil = (world: ReadWorld, { vm, copy }: KeptCopy): SimMs | null => {
-  if (Object.hasOwn(world.vms, vm) && !isEncrypted(world.vms[vm])) return null;
-  const asGood = cleanIn(world, vm).filter((it) => it.at >= copy.at && (isInReach(it) || !isInReach(copy)));
+  if (!Object.hasOwn(world.vms, vm)) return world.now;
+  if (!isEncrypted(world.vms[vm])) return null;
+  const asGood = cleanCopiesSince(world, world.vms[vm], copy.at).filter(
+    (it) => isInReach(it) || !isInReach(copy),
+  );
   return Math.max(world.now, ...asGood.map(({ expiresAt }) => expiresAt ?? Infinity));
 };
 
@@ -70,6 +80,11 @@ export const play = (world: ReadWorld, kept: readonly KeptCopy[], action: AnyAct
 
 /** Returns the copies of these virtual machines that would go sooner with the action than without it. */
 export const threatsOf = (world: ReadWorld, vms: readonly VmId[], action: AnyAction): CopyThreat[] => {
+  if (
+    vms.length === 0 ||
+    (!NO_DRY_RUN.includes(action.name) && checkCommand(world, action.name, action.args))
+  )
+    return [];
   const kept = vms
     .filter((vm) => Object.hasOwn(world.vms, vm) && isEncrypted(world.vms[vm]))
     .flatMap((vm) => copiesToKeep(world, world.vms[vm]).map((copy) => ({ vm, copy })));

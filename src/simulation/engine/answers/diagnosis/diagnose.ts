@@ -25,6 +25,7 @@ import { withReplicas } from './warnings/replicas.ts';
 import type { World } from '../../kernel/world.ts';
 import { lookAhead, type LookAheadQuestion } from './look-ahead.ts';
 import { unplayed, withStart } from './promises.ts';
+import { untilNextTurn } from '../../kernel/indexes.ts';
 
 type Among = {
   clusters: readonly ClusterId[];
@@ -72,8 +73,9 @@ const diagnoseAll = (world: ReadWorld, suspects: Suspects, clusters: readonly Cl
   ...(attackIn(world) && isDirectoryLost(world) && { isDirectoryLost: true }),
 });
 
-export const diagnose = (world: ReadWorld): Diagnosis =>
-  diagnoseAll(world, suspectsIn(world), clustersWithProblems(world));
+export const diagnose = untilNextTurn((world) =>
+  diagnoseAll(world, suspectsIn(world), clustersWithProblems(world)),
+);
 
 /**
  * Omits machines whose work is merely in progress and has enough memory. Windows see that in the records, and thousands

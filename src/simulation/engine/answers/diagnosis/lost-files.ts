@@ -6,6 +6,10 @@ import { storeOf } from '../../manage/backup/points.ts';
 import { awaitedBy } from '../../manage/recovery/dispatch.ts';
 import { canRunFromStore, capacityOf } from '../../manage/recovery/sizes.ts';
 import { wayBackOf } from '../../manage/recovery/way-back.ts';
+import { untilNextTurn } from '../../kernel/indexes.ts';
+import { CopyChoice } from '../../manage/recovery/choice.ts';
+
+const choiceIn = untilNextTurn((world) => new CopyChoice(world));
 
 const isStoreFull = (world: ReadWorld, vm: ReadWorld['vms'][string]): boolean => {
   const store = storeOf(world, vm.loss!.rebuild!.point?.store ?? null);
@@ -28,7 +32,7 @@ export const lossBlockerOf = (world: ReadWorld, vm: ReadWorld['vms'][string]): L
       ...(['hardware', 'room', 'queued'].includes(step) && isStoreFull(world, vm) && { isStoreFull: true }),
     };
   }
-  const back = wayBackOf(world, vm);
+  const back = wayBackOf(world, vm, choiceIn(world));
   const point = back.way === 'restore' ? back.point : null;
   const isHeld = attackIn(world)?.attack.containedAt === null;
   const step = back.way === 'none' ? 'noWayBack' : isHeld ? 'containment' : 'unordered';

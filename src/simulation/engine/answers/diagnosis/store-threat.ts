@@ -2,6 +2,7 @@
 import type { SimEvent } from '../../../domain/events.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import { listed } from '../../../domain/text/listed.ts';
+import { recordIn } from '../../hardware/esx-object.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { eventsSince } from '../../kernel/history.ts';
 import { allOf } from '../../kernel/small-tables.ts';
@@ -16,6 +17,9 @@ export const stoppedOnStoreBy = (world: ReadWorld, action: AnyAction): VmId[] =>
     runs.filter((vm) => world.vms[vm].fromStore!.host),
   );
   if (running.length === 0 || action.name === 'injectFault') return [];
+  // An action on machines stops no others.
+  const named = 'vm' in action.args ? [action.args.vm] : 'vms' in action.args && action.args.vms;
+  if (Array.isArray(named) && named.every((vm) => vm && !recordIn(world.vms, vm)?.fromStore)) return [];
   const after = play(world, [], action, world.now + HORIZON_MS)?.after;
   if (!after) return [];
   const stoppedIn = ({ history }: typeof after) => stoppedOnStoreIn(eventsSince(history, world.nextFact));

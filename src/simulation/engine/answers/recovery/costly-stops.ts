@@ -36,6 +36,7 @@ const isSavedForMaintenance = (world: World, { id, lastHost }: Machine): boolean
 const waitsForStart = (world: World, vm: Machine): boolean =>
   stopOf(vm) !== null &&
   vm.job === null &&
+  !vm.loss &&
   world.hosts[vm.lastHost].maintenance === null &&
   blockerOf(world, vm).kind === 'stopped';
 

@@ -1,5 +1,6 @@
 /** Plays a copy of the datacenter, and records when each virtual machine is available. */
 import { sameFault, type Fault } from '../../../domain/faults.ts';
+import { isDisaster } from '../../../domain/faults/disaster-faults.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import { isStored, type PlanStep, type RecoveryAction } from '../../../domain/outages/recovery-plan.ts';
 import { MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
@@ -8,8 +9,9 @@ import type { Changed } from '../../../protocol/frames.ts';
 import { lazyEngineParts } from '../../wiring/lazy-rules.ts';
 import { engineOn, type Engine } from '../../wiring/core.ts';
 import { unavailableIn } from '../diagnosis/diagnose.ts';
+import { disastersIn } from '../../hardware/disasters.ts';
 import { copy } from '../../kernel/copy.ts';
-import { lazyCopy } from '../../kernel/lazy-copy.ts';
+import { lazyCopy, wholeCopy } from '../../kernel/lazy-copy.ts';
 import { allOf } from '../../kernel/small-tables.ts';
 import type { World } from '../../kernel/world.ts';
 import { wiring } from '../../wiring/wiring.ts';
@@ -80,6 +82,10 @@ type RehearsalOptions = {
   fault?: Fault;
 };
 
+/** A disaster changes most records. */
+const copyFor = (world: World, fault: Fault | undefined): World =>
+  (fault && isDisaster(fault)) || disastersIn(world).length > 0 ? wholeCopy(world) : lazyCopy(world);
+
 export class Rehearsal {
   readonly world: World;
   /** The unavailable virtual machines, except those that are left alone. */
@@ -98,7 +104,7 @@ export class Rehearsal {
 
   constructor(before: World, leftAlone: ReadonlySet<VmId>, { watch, chance, fault }: RehearsalOptions = {}) {
     this.#watch = watch;
-    this.#engine = engineOn(lazyCopy(before), wiring, () => lazyEngineParts, chance);
+    this.#engine = engineOn(copyFor(before, fault), wiring, () => lazyEngineParts, chance);
     this.world = this.#engine.world;
     if (fault) this.#engine.order('injectFault', { fault });
     const world = fault ? this.world : before;

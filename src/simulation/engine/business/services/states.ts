@@ -7,6 +7,7 @@ import type { ReadWorld } from '../../kernel/context.ts';
 import { servicesIn } from './defined.ts';
 import { memberHistoryIn, forgottenUntil } from './evidence.ts';
 import { GRID_MS, slownessIn } from './slowness.ts';
+import { untilNextTurn } from '../../kernel/indexes.ts';
 
 /**
  * Without `contention`, no service is Degraded because it is slow, and load is not calculated. A caller that has the
@@ -74,5 +75,7 @@ export function* presentIntervals(world: ReadWorld, options?: Options): Sliced<S
   return (yield* expectedIntervals(world, world.now, world.now + 1, options)).stretches;
 }
 
-export const problemsNow = (world: ReadWorld): Map<string, ServiceInterval> =>
-  new Map(runToCompletion(presentIntervals(world)).map((interval) => [interval.service, interval]));
+export const problemsNow = untilNextTurn(
+  (world): ReadonlyMap<string, ServiceInterval> =>
+    new Map(runToCompletion(presentIntervals(world)).map((interval) => [interval.service, interval])),
+);

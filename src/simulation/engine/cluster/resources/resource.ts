@@ -2,6 +2,7 @@ import type { CauseId, GroupId, LunId, NodeId, ResourceId, VmId } from '../../..
 import type { Resource, ResourceState } from '../../../domain/records/groups.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import { indexBy } from '../../kernel/indexes.ts';
 import { isSnapshot } from '../../kernel/origin.ts';
 
 /** Sets a resource's state and cancels its pending timer, retry and hang. */
@@ -95,11 +96,12 @@ export const isStray = (world: ReadWorld, id: ResourceId): boolean => {
   return world.hosts[world.vms[vm].lastHost].node !== world.groups[group].owner;
 };
 
+const resourcesByLun = indexBy('resources', ({ lun }) => lun);
+
 /** The disk resource of a LUN. */
 export const diskOf = (world: ReadWorld, lun: LunId): ResourceId | null => {
   const { cluster } = world.luns[lun];
   if (cluster === null) return null;
-  for (const group of world.clusters[cluster].groups)
-    for (const id of world.groups[group].resources) if (world.resources[id].lun === lun) return id;
-  return null;
+  const isOfCluster = (id: ResourceId) => world.groups[world.resources[id].group].cluster === cluster;
+  return resourcesByLun.ids(world, lun).find(isOfCluster) ?? null;
 };

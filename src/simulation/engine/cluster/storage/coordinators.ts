@@ -13,6 +13,7 @@ import { beginMove } from '../groups/move.ts';
 import { diskOf, isActiveNode, resourcesOf } from '../resources/resource.ts';
 import { clearGroup } from '../groups/takeover.ts';
 import { hasTimedRetry } from './volume-retry.ts';
+import { indexBy } from '../../kernel/indexes.ts';
 
 type Group = ReadWorld['groups'][string];
 
@@ -22,15 +23,19 @@ type Group = ReadWorld['groups'][string];
  */
 const BALANCE_AFTER_MS = 30 * SECOND;
 
-const volumesOf = (world: ReadWorld, id: ClusterId): Group[] =>
-  world.clusters[id].groups.map((it) => world.groups[it]).filter(({ kind }) => kind === 'csv');
+const volumeGroups = indexBy('groups', ({ kind, cluster }) => kind === 'csv' && cluster);
+
+const volumesOf = (world: ReadWorld, id: ClusterId): Group[] => volumeGroups.records(world, id);
 
 const lunOf = (world: ReadWorld, group: Group): LunId => resourcesOf(world, group)[0].lun!;
 
 const holderOf = ({ work, owner }: Group): NodeId | null => ('to' in work ? work.to : null) ?? owner;
 
-const countOn = (volumes: readonly Group[], node: NodeId | null): number =>
-  volumes.filter((it) => holderOf(it) === node).length;
+/** Returns a function that tells how many of the volumes a node has now. */
+const countsOf = (volumes: readonly Group[]): ((node: NodeId | null) => number) => {
+  const held = Map.groupBy(volumes, holderOf);
+  return (node) => held.get(node)?.length ?? 0;
+};
 
 export const canCoordinate = (world: ReadWorld, group: Group, node: NodeId): boolean => {
   const lun = world.luns[lunOf(world, group)];
@@ -40,15 +45,18 @@ export const canCoordinate = (world: ReadWorld, group: Group, node: NodeId): boo
 };
 
 /** Of the nodes that could mount the volume, the one that coordinates the fewest. */
-const leastBusy = (world: ReadWorld, group: Group, volumes: readonly Group[]): NodeId | undefined =>
+const leastBusy = (
+  world: ReadWorld,
+  group: Group,
+  countOn: ReturnType<typeof countsOf>,
+): NodeId | undefined =>
   world.clusters[group.cluster].nodes
-    .filter((node) => canCoordinate(world, group, node))
-    .sort((a, b) => countOn(volumes, a) - countOn(volumes, b))
-    .at(0);
+    .toSorted((a, b) => countOn(a) - countOn(b))
+    .find((node) => canCoordinate(world, group, node));
 
 /** The node that would take a shared volume over from its coordinator. */
 export const nextCoordinator = (world: ReadWorld, group: Group): NodeId | undefined =>
-  leastBusy(world, group, volumesOf(world, group.cluster));
+  leastBusy(world, group, countsOf(volumesOf(world, group.cluster)));
 
 const isAtRest = (world: ReadWorld, { id, work, owner, heldFailure }: Group): boolean =>
   work.kind === 'none' && heldFailure === null && isActiveNode(world, owner) && !isFrozen(world, id);
@@ -95,9 +103,12 @@ export const balanceVolumes: Rule<'cluster'> = (ctx, ids) => {
   const volumes = volumesOf(world, ids.cluster);
   const left = volumes.filter((it) => isAtRest(world, it) && resourcesOf(world, it)[0].state === 'Online');
   while (left.length > 0) {
-    const group = left.sort((a, b) => countOn(volumes, a.owner) - countOn(volumes, b.owner)).pop()!;
-    const to = leastBusy(world, group, volumes);
-    if (to === undefined || countOn(volumes, group.owner) - countOn(volumes, to) < 2) continue;
+    const countOn = countsOf(volumes);
+    const group = left.sort((a, b) => countOn(a.owner) - countOn(b.owner)).pop()!;
+    // Every other volume has an owner with no more than this one.
+    if (countOn(group.owner) < 2) return;
+    const to = leastBusy(world, group, countOn);
+    if (to === undefined || countOn(group.owner) - countOn(to) < 2) continue;
     const eventId = ctx.emit('volumeBalanced', { lun: lunOf(world, group), host: world.nodes[to].host });
     beginMove(ctx, group.id, to, 'move', eventId);
   }

@@ -15,9 +15,9 @@ import { writeDatabase } from '../quorum/database.ts';
 import { onlineByRequest } from '../resources/failure.ts';
 import { fallbackOwnerOf, noteLeaving } from '../groups/group.ts';
 import { diskOf, isActiveNode, setState } from '../resources/resource.ts';
-import { allWhere } from '../../kernel/small-tables.ts';
 import { PRIORITY } from '../../kernel/priority.ts';
 import { clusterDiskName, sharedFolder } from '../../../domain/clusters/resource-names.ts';
+import { indexBy } from '../../kernel/indexes.ts';
 
 /**
  * A single host, or a cluster with the kind of volume that the LUN becomes there. `on` is the host whose virtual
@@ -34,11 +34,11 @@ export const ownerOfLun = (world: ReadWorld, id: LunId): LunOwner | null => {
 export const ownerName = (world: ReadWorld, owner: LunOwner): string =>
   'host' in owner ? world.hosts[owner.host].name : world.clusters[owner.cluster].name;
 
+const lunsByOwner = indexBy('luns', ({ cluster, reservedBy }) => cluster ?? reservedBy);
+
 /** The LUNs of a cluster or of a single host. */
 export const lunsOfOwner = (world: ReadWorld, owner: LunOwner) =>
-  allWhere(world.luns, ({ cluster, reservedBy }) =>
-    'host' in owner ? cluster === null && reservedBy === owner.host : cluster === owner.cluster,
-  );
+  lunsByOwner.records(world, 'host' in owner ? owner.host : owner.cluster);
 
 /** Removes the disk resource of a LUN. For a Cluster Shared Volume, the group is removed too. */
 const removeDisk = (ctx: Ctx, lun: LunId, cause: CauseId): void => {

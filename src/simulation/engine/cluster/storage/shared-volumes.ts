@@ -14,12 +14,13 @@ import { accessOf, isShared, setAccess } from '../../hardware/shared-volume.ts';
 import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
 import { unsharedNetwork } from './file-sharing.ts';
 import { hasUnmonitored } from '../membership/isolation.ts';
-import { allOf, readEach } from '../../kernel/small-tables.ts';
+import { allOf } from '../../kernel/small-tables.ts';
 import { PRIORITY } from '../../kernel/priority.ts';
 import { diskOf, isActiveNode, isPending } from '../resources/resource.ts';
 import { networkBetween } from '../membership/routes.ts';
 import { isLostTooLong } from './volume-retry.ts';
 import { isApart } from '../../../domain/sites/reach.ts';
+import { unclusteredByHost } from '../../hardware/version.ts';
 
 /** Returns the shared volumes that an event concerns: a single one, or all of a cluster. */
 const volumesOf = (world: ReadWorld, { lun, group, cluster, node, host, network }: Ids): readonly LunId[] => {
@@ -40,7 +41,7 @@ const datastores = (world: ReadWorld): LunId[] =>
   allOf(world.luns).flatMap(({ id, kind }) => (kind === 'vmfs' ? id : []));
 
 const hasOwnMachine = (world: ReadWorld, lun: LunId, host: HostId): boolean =>
-  readEach(world.vms, world.luns[lun].vms).some(({ group, lastHost }) => group === null && lastHost === host);
+  unclusteredByHost.ids(world, host).some((vm) => world.luns[lun].vms.includes(vm));
 
 const isOwnedWhere = (world: ReadWorld, id: LunId, isThere: (host: HostId) => boolean): boolean => {
   const disk = world.arrays[world.luns[id].array].site === null ? null : diskOf(world, id);

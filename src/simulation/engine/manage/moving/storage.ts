@@ -3,13 +3,13 @@ import type { HostId, LunId } from '../../../domain/ids.ts';
 import { lunsOfOwner, ownerName, ownerOfLun, type LunOwner } from '../../cluster/storage/presentation.ts';
 import { freeSpaceMB, grownMB, PAUSE_BELOW_MB } from '../../hardware/lun-space.ts';
 import { assignedMB, stateFileMB } from '../../hyperv/memory.ts';
-import { fileLunsOf, storedOnMB } from '../../hyperv/own-luns.ts';
+import { fileLunsOf, storedOnMB, lunsMountedUnder } from '../../hyperv/own-luns.ts';
 import { lunOutOfReach } from '../../hyperv/vm-files.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { checkOwner, checkMayLeave, shortage, userOfLun } from '../../checks/lun-checks.ts';
 import { checkInOrder, refuse, checkAtField, type CheckResult } from '../../checks/command-rule.ts';
 import type { Machine } from './route.ts';
-import { allWhere, readAll } from '../../kernel/small-tables.ts';
+import { allWhere } from '../../kernel/small-tables.ts';
 import { can } from '../../../domain/versions/versions.ts';
 import { versionOn } from '../../hardware/version.ts';
 
@@ -48,7 +48,7 @@ export const defaultLunMB = (world: ReadWorld, vm: Machine): number => {
 };
 
 const isMountPoint = (world: ReadWorld, { id, mountedUnder }: Lun): boolean =>
-  mountedUnder !== null || readAll(world.luns).some((other) => other.mountedUnder === id);
+  mountedUnder !== null || lunsMountedUnder(world, id).length > 0;
 
 const whyNoSan = (world: ReadWorld, vm: Machine, lun: Lun): string | null => {
   const other = [...lun.vms, ...lun.incoming, ...(lun.replicas ?? [])].find((it) => it !== vm.id);

@@ -36,14 +36,14 @@ export const demandOf = (world: ReadWorld, vms: readonly VmId[], moment: LoadMom
     .map((id) => ({ ...workingLoad(world.vms[id], moment), memoryMB: vmMemoryMB(assignedMB(world, id)) }))
     .reduce(addLoad, NO_LOAD);
 
-/** A host's current load. Memory includes the parent partition and virtual machines being created. */
+/** A host's memory in use, with the parent partition and the virtual machines being created. */
+export const carriedMB = (world: ReadWorld, host: HostId): number =>
+  world.hosts[host].ramMB - freeMemoryMB({ world }, host) + balloonedMB(world, host) + comingMB(world, host);
+
+/** A host's current load. */
 export const carriedBy = (world: ReadWorld, host: HostId, moment: LoadMoment): Load => ({
   ...loadOfHost(world, host, moment),
-  memoryMB:
-    world.hosts[host].ramMB -
-    freeMemoryMB({ world }, host) +
-    balloonedMB(world, host) +
-    comingMB(world, host),
+  memoryMB: carriedMB(world, host),
 });
 
 const PORT_MBPS = 1_000;

@@ -4,7 +4,7 @@
  * get all machines, and having it would make the recovery longer.
  */
 import { holdsData, MOUNT_MS, type RestorePoint } from '../../../domain/backup/disaster.ts';
-import type { StoreId } from '../../../domain/ids.ts';
+import type { StoreId, VmId } from '../../../domain/ids.ts';
 import { MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
 import { cachedIn } from '../../../../lib/cached-in.ts';
 import { attackIn } from '../../hardware/disasters.ts';
@@ -31,6 +31,8 @@ export class CopyChoice {
   readonly #queues = new Map<StoreId | null, { freeAt: SimMs; mounted: number }>();
   readonly #fits = new Map<string, boolean>();
   #room: Room | undefined;
+  /** What all copies of the machine that was asked for last have in common. */
+  #last: { vm: VmId; sizeMB: number; roomAt: SimMs } | undefined;
 
   constructor(world: ReadWorld) {
     this.#world = world;
@@ -114,8 +116,14 @@ export class CopyChoice {
       queue.freeAt,
       attackIn(world) ? 0 : restorableAt(world, vm, point.store),
     );
-    const copyMs = (pointMB(world, vm) / storeMBs(world, world.hosts[vm.lastHost].site, store)) * SECOND;
-    const copiedAt = Math.max(from, this.#hasRoom(vm) ? 0 : hardwareDueAt(world)) + copyMs;
+    if (this.#last?.vm !== vm.id)
+      this.#last = {
+        vm: vm.id,
+        sizeMB: pointMB(world, vm),
+        roomAt: this.#hasRoom(vm) ? 0 : hardwareDueAt(world),
+      };
+    const copyMs = (this.#last.sizeMB / storeMBs(world, world.hosts[vm.lastHost].site, store)) * SECOND;
+    const copiedAt = Math.max(from, this.#last.roomAt) + copyMs;
     if (!canRunFromStore(vm) || queue.mounted >= capacityOf(store))
       return { point, runsAt: copiedAt, isMounted: false };
     const hasHost =

@@ -7,16 +7,26 @@ import { isActive, isServing } from '../../../domain/machines/vm-status.ts';
 import { isController } from '../../hardware/directory.ts';
 import { attackIn } from '../../hardware/disasters.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
-import { allOf, readAll } from '../../kernel/small-tables.ts';
+import { allOf } from '../../kernel/small-tables.ts';
 import { bestPointOf, serverPointOf } from '../backup/points.ts';
 import type { Machine } from '../moving/route.ts';
 import { storedMB } from '../moving/storage.ts';
 import { quickWayOf } from './quick-way.ts';
+import { indexBy } from '../../kernel/indexes.ts';
+import { numberOf } from '../../kernel/world.ts';
+import { recordIn } from '../../hardware/esx-object.ts';
 
 type Server = ReadWorld['servers'][string];
 
-export const virtualControllersIn = (world: ReadWorld): Machine[] =>
-  readAll(world.vms).filter(({ id, testOf }) => !testOf && isController(world, id));
+const byApplication = indexBy('vms', ({ app }) => app === 'domain-controller');
+
+export const virtualControllersIn = (world: ReadWorld): Machine[] => {
+  const ofServers = allOf(world.servers).flatMap(({ vm }) => vm ?? []);
+  return [...new Set([...byApplication.ids(world), ...ofServers])]
+    .sort((a, b) => numberOf(a) - numberOf(b))
+    .flatMap((id) => recordIn(world.vms, id) ?? [])
+    .filter(({ id, testOf }) => !testOf && isController(world, id));
+};
 
 export const physicalControllersIn = (world: ReadWorld): Server[] =>
   allOf(world.servers).filter(({ vm, roles }) => vm === null && roles.includes('directory'));

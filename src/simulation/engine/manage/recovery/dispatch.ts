@@ -5,7 +5,7 @@
  */
 import { MOUNT_MS, type LossBlocker } from '../../../domain/backup/disaster.ts';
 import type { CauseId, HostId, JobId, StoreId, VmId } from '../../../domain/ids.ts';
-import { isEncrypted } from '../../../domain/machines/encryption.ts';
+import { isEncrypted, encryptedAt } from '../../../domain/machines/encryption.ts';
 import { isActive } from '../../../domain/machines/vm-status.ts';
 import { isController } from '../../hardware/directory.ts';
 import { attackIn } from '../../hardware/disasters.ts';
@@ -15,7 +15,7 @@ import { completeStep, endJob } from '../../vmm/job.ts';
 import { updatePauses } from '../backup/pauses.ts';
 import { backupAt, storeOf } from '../backup/points.ts';
 import type { Machine } from '../moving/route.ts';
-import { doesDirectoryWork, isDirectoryLost } from './controllers.ts';
+import { doesDirectoryWork, isDirectoryLost, virtualControllersIn } from './controllers.ts';
 import { dispatchesDue, isOfDirectory, queueJobsIn, requestDispatch, type QueueJob } from './queues.ts';
 import { updateEquipment } from './equipment.ts';
 import { updateFromStore } from './from-store.ts';
@@ -29,9 +29,11 @@ import {
   interruptRebuild,
   whyInterrupted,
 } from './rebuild.ts';
-import { lacksHome, Room } from './room.ts';
+import { lacksHome, memoryFor, Room } from './room.ts';
 import { updateServers } from './servers.ts';
 import { checkBackupWork } from '../backup/rules.ts';
+import { indexBy } from '../../kernel/indexes.ts';
+import { allOf } from '../../kernel/small-tables.ts';
 
 /** Returns the work of the machines that a store is restoring or starting, and has not handed on. */
 const worksOf = (world: ReadWorld, store: StoreId | null) =>
@@ -81,10 +83,38 @@ export const awaitedBy = (world: ReadWorld, vm: Machine): LossBlocker['step'] =>
 const isAtRest = ({ phase, move, migration, backupWork, fileWork }: Machine): boolean =>
   !isActive(phase) && !move && !migration && !backupWork && (!fileWork || fileWork.kind === 'merge');
 
-const isReady = (world: ReadWorld, vm: Machine): boolean => {
+const isDue = (world: ReadWorld, vm: Machine): boolean => {
   const { point } = vm.loss!.rebuild!;
-  const at = point ? restorableAt(world, vm, point.store) : assessedAt(world, vm);
-  return at <= world.now && isAtRest(vm) && !awaitsController(world, vm);
+  return (point ? restorableAt(world, vm, point.store) : assessedAt(world, vm)) <= world.now;
+};
+
+const isReady = (world: ReadWorld, vm: Machine): boolean =>
+  isDue(world, vm) && isAtRest(vm) && !awaitsController(world, vm);
+
+/** Machines with the same key are due at the same time, need as much memory, and belong to the same cluster. */
+const byWait = indexBy('vms', (vm) => {
+  const { loss } = vm;
+  if (!loss?.rebuild) return null;
+  const { job, point } = loss.rebuild;
+  const home = vm.fromStore ? vm.id : vm.group && vm.luns[0];
+  return [job, point?.store, loss.by, loss.at, encryptedAt(vm), memoryFor(vm), home].join(' ');
+});
+
+/** Whether a machine's storage and hosts are back, and only its cluster has yet to start. */
+const awaitsCluster = (world: ReadWorld, vm: Machine): boolean =>
+  vm.group !== null &&
+  world.clusters[world.groups[vm.group].cluster].component === null &&
+  [...allOf(world.hosts), ...allOf(world.arrays)].every(({ damage }) => !damage);
+
+/** Spares a look at each of a thousand machines whenever a host boots. */
+const mayBegin = (world: ReadWorld, job: JobId, room: Room, mounts: boolean): boolean => {
+  const hasController = () => virtualControllersIn(world).some(({ loss }) => loss?.rebuild?.job === job);
+  const hasPlace = (vm: Machine) => room.hasMemoryFor(vm) && (!awaitsCluster(world, vm) || hasController());
+  return byWait
+    .keys(world)
+    .map((key) => byWait.any(world, key))
+    .filter(({ loss }) => loss!.rebuild!.job === job)
+    .some((vm) => isDue(world, vm) && (mounts || hasPlace(vm)));
 };
 
 /** Returns whether the work on a machine has begun. One that is copied as quickly as it is started is copied. */
@@ -117,6 +147,7 @@ const beginNext = (ctx: Ctx, job: QueueJob, room: Room): void => {
   const isRestore = waiting.length > 0 && world.vms[waiting[0]].loss!.rebuild!.point !== null;
   const state = { isBusy: isRestore && isStoreBusy(world, store), mounts: canMount(world, store) };
   if (isRestore && ((state.isBusy && !state.mounts) || !isStoreUp(world, store))) return;
+  if (!mayBegin(world, job.id, room, state.mounts)) return;
   const begun = new Set<VmId>();
   // A machine that has stopped again comes before those that still run.
   const order = job.queue.isCopyBack

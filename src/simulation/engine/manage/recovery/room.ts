@@ -36,11 +36,18 @@ const isLockedOut = (world: ReadWorld, vm: Machine): boolean => {
 };
 
 /** The hosts that could run a machine from its own LUNs. A group with other machines stays where it is. */
-const homeHostsOf = (world: ReadWorld, { group, lastHost }: Machine): HostId[] => {
-  if (group === null) return [lastHost];
+const homeHostsOf = (world: ReadWorld, { group, lastHost }: Machine): IteratorObject<HostId> => {
+  if (group === null) return [lastHost].values();
   const { cluster, owner } = world.groups[group];
   const nodes = owner !== null && vmsOf(world, group).length > 1 ? [owner] : world.clusters[cluster].nodes;
-  return nodes.map((node) => world.nodes[node].host);
+  return nodes.values().map((node) => world.nodes[node].host);
+};
+
+const isHome = (world: ReadWorld, { group, lastHost }: Machine, host: HostId): boolean => {
+  if (group === null) return host === lastHost;
+  const { cluster, owner } = world.groups[group];
+  const isTied = owner !== null && vmsOf(world, group).length > 1;
+  return isTied ? world.nodes[owner].host === host : world.hosts[host].cluster === cluster;
 };
 
 /** Whether a machine's own place will not return before new hardware has arrived. */
@@ -97,12 +104,21 @@ export class Room {
       checkHostInService(world, vm, host, vm.group !== null) === null &&
       (vm.group === null || isEligible(world, vm.group, world.hosts[host].node!)) &&
       vm.luns.every((lun) => reachesLun(world, host, world.luns[lun]));
-    const hosts = homeHostsOf(world, vm);
     const host =
-      hosts.includes(vm.lastHost) && isAble(vm.lastHost)
+      isHome(world, vm, vm.lastHost) && isAble(vm.lastHost)
         ? vm.lastHost
-        : this.#emptiestFirst(hosts).find(isAble);
+        : this.#emptiestFirst([...homeHostsOf(world, vm)]).find(isAble);
     return host ? { host, to: 'home' } : null;
+  }
+
+  /** Without this, a machine has no place. */
+  hasMemoryFor(vm: Machine): boolean {
+    return (
+      vm.fromStore !== undefined ||
+      allOf(this.#world.hosts).some(
+        ({ id, power }) => power.kind !== 'off' && this.#freeOn(id) >= memoryFor(vm),
+      )
+    );
   }
 
   /** A machine that runs from a store needs neither storage nor a cluster. */

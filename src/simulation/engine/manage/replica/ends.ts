@@ -13,6 +13,7 @@ import { isServed } from '../../hardware/lun-access.ts';
 import { isCutBetween } from '../../hardware/network.ts';
 import { owningHostOf, lunOutOfReach } from '../../hyperv/vm-files.ts';
 import type { DeepReadonly, ReadWorld } from '../../kernel/context.ts';
+import { indexBy } from '../../kernel/indexes.ts';
 import { timingOf } from '../../kernel/timing.ts';
 
 export type Machine = ReadWorld['vms'][string];
@@ -21,7 +22,11 @@ export type Replicated = Machine & { readonly replica: ReadReplica };
 
 export const isReplicated = (vm: Machine): vm is Replicated => vm.replica !== undefined;
 
-export const hasReplicas = ({ vms }: ReadWorld): boolean => Object.values(vms).some(isReplicated);
+const replicated = indexBy('vms', isReplicated);
+
+export const replicasIn = (world: ReadWorld): Replicated[] => replicated.records(world) as Replicated[];
+
+export const hasReplicas = (world: ReadWorld): boolean => replicated.sum(world) > 0;
 
 /** Where a copy is, or will be. */
 export type ReplicaLocation = {

@@ -13,7 +13,8 @@ import { SECOND, type SimMs } from '../../../domain/units.ts';
 import { vmsOf } from '../../cluster/resources/resource.ts';
 import { recordIn } from '../../hardware/esx-object.ts';
 import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
-import { allWhere } from '../../kernel/small-tables.ts';
+import { indexBy } from '../../kernel/indexes.ts';
+import { numberOf } from '../../kernel/world.ts';
 import { triggeringEvent } from '../../kernel/triggering-event.ts';
 import { PRIORITY } from '../../kernel/priority.ts';
 import { updateAddress, updateFormerPrimary } from './after-failover.ts';
@@ -23,6 +24,7 @@ import {
   hostsAtLocation,
   isReplicated,
   replicaObstacleOf,
+  replicasIn,
   type Replicated,
 } from './ends.ts';
 import { continueFailoverJob } from './failover-job.ts';
@@ -37,11 +39,33 @@ export const UPDATE_RULE = 'replicas.follow';
 /** How many cycles are simulated ahead. Fewer for a booting guest, whose write rate will soon change. */
 const CYCLES_AHEAD = { normal: 288, starting: 4 };
 
-/**
- * Avoids `readAll`: in a forecast's copy of the world it returns the original records, which would not show this rule's
- * changes.
- */
-const replicasIn = (world: ReadWorld): Replicated[] => allWhere(world.vms, isReplicated) as Replicated[];
+const byNextCheck = indexBy('vms', ({ replica }) => replica?.lookAt);
+const sending = indexBy(
+  'vms',
+  ({ replica }) => replica && (replica.log.sendsMBs !== 0 || sentDataOf(replica) !== 'nothing'),
+);
+
+/** Returns the replicas that are due, and those that are `named`, in the order of their table. */
+const dueIn = (world: ReadWorld, named: Iterable<VmId> = []): Replicated[] => {
+  const ids = new Set(named);
+  for (const at of byNextCheck.keys(world))
+    if (at <= world.now) for (const id of byNextCheck.ids(world, at)) ids.add(id);
+  return [...ids]
+    .sort((a, b) => numberOf(a) - numberOf(b))
+    .flatMap((id) => recordIn(world.vms, id) ?? [])
+    .filter(isReplicated);
+};
+
+const shareLinks = (ctx: Ctx): void => {
+  const { world } = ctx;
+  if (sending.sum(world) === 0) return;
+  const all = replicasIn(world);
+  const rates = sendRatesOf(world, all);
+  for (const { id, replica } of all) {
+    const sendsMBs = rates.get(id) ?? 0;
+    if (sendsMBs !== replica.log.sendsMBs) changeLog(ctx, id, { sendsMBs });
+  }
+};
 
 const isDue = (world: ReadWorld, { replica }: Replicated): boolean =>
   (replica.lookAt ?? Infinity) <= world.now;
@@ -152,24 +176,13 @@ export const updateReplicas: Rule = (ctx) => {
     shares: false,
   };
   pendingUpdates.delete(world);
-  const all = replicasIn(world);
-  const some = all.filter((vm) => isAll || isDue(world, vm) || vms.has(vm.id));
+  const some = isAll ? replicasIn(world) : dueIn(world, vms);
   const flows = () => some.map(({ id }) => sentDataOf(replicatedIn(world, id).replica)).join();
   const before = isAll || shares ? null : flows();
   for (const { id } of some) updateReplica(ctx, id);
-  if (before === null || before !== flows()) {
-    const rates = sendRatesOf(world, all);
-    for (const { id, replica } of all) {
-      const sendsMBs = rates.get(id) ?? 0;
-      if (sendsMBs !== replica.log.sendsMBs) changeLog(ctx, id, { sendsMBs });
-    }
-  }
-  let soonest = Infinity;
-  for (const vm of all) {
-    if (isDue(world, vm)) judge(ctx, vm.id);
-    soonest = Math.min(soonest, vm.replica.lookAt ?? Infinity);
-  }
-  scheduleUpdate(ctx, soonest);
+  if (before === null || before !== flows()) shareLinks(ctx);
+  for (const { id } of dueIn(world)) judge(ctx, id);
+  scheduleUpdate(ctx, Math.min(...byNextCheck.keys(world)));
 };
 
 /** R-1808: the events after which the logs no longer describe the disks. */

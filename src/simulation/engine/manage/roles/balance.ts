@@ -2,20 +2,33 @@
 import type { ClusterId, HostId, VmId } from '../../../domain/ids.ts';
 import { clusterRolesOf } from '../../../domain/roles/settings.ts';
 import { MINUTE, SECOND } from '../../../domain/units.ts';
-import type { LoadMoment } from '../../../domain/load/utilization.ts';
+import {
+  isWithinPeak,
+  maxProcessorsOf,
+  PARENT_LOAD,
+  type LoadMoment,
+  hostLoad,
+  type LoadedVm,
+} from '../../../domain/load/utilization.ts';
 import { breaksRule } from '../../cluster/groups/affinity.ts';
 import { rivals } from '../../cluster/groups/failover-policy.ts';
 import { isActiveNode } from '../../cluster/resources/resource.ts';
 import { isFull } from '../../hyperv/virtual-machine.ts';
 import type { Ctx, ReadWorld, Rule, Rules } from '../../kernel/context.ts';
-import { loadOfHost, momentsIn } from '../../load/present.ts';
+import { momentsIn } from '../../load/present.ts';
 import { checkLive } from '../../checks/live-checks.ts';
 import { hasRefused, whyNodeUnfit } from '../placement/targets.ts';
-import { carriedBy, demandOf } from '../placement/score.ts';
+import { carriedMB, demandOf } from '../placement/score.ts';
 import { BALANCE_EVERY_MS, balancesRegularly, loadLimit } from './build.ts';
-import { checkIn, untilNext, whenDue } from './checks.ts';
+import { checkIn, untilNext, whenDue, workingGroups } from './checks.ts';
 import { movableOn } from './drain.ts';
 import { queueLiveMigration, queuedIn } from './queue.ts';
+import { indexBy } from '../../kernel/indexes.ts';
+import { vmHost } from '../../../domain/machines/vm-status.ts';
+import { freeMemoryMB } from '../../hardware/free-memory.ts';
+import { comingMB } from '../placement/coming.ts';
+import { speedOf } from '../../../domain/load/speed.ts';
+import { sumOf } from '../../../../lib/format/numbers.ts';
 
 const WHILE_BUSY_MS = 10 * SECOND;
 const MINUTES_BACK = [0, 1, 2, 3, 4];
@@ -27,16 +40,34 @@ type Demand = Pick<Loaded, 'memoryMB' | 'processors'>;
 const shareOf = ({ host, memoryMB, processors }: Loaded, more: Demand = { memoryMB: 0, processors: 0 }) =>
   Math.max((memoryMB + more.memoryMB) / host.ramMB, (processors + more.processors) / host.logicalCpus);
 
-const loadsIn = (world: ReadWorld, cluster: ClusterId, moments: readonly LoadMoment[]): Loaded[] =>
+const hostsOf = (world: ReadWorld, cluster: ClusterId): Loaded['host'][] =>
   world.clusters[cluster].nodes
     .filter((node) => isActiveNode(world, node) && !world.nodes[node].paused)
-    .map((node) => world.hosts[world.nodes[node].host])
-    .map((host) => ({
-      host,
-      memoryMB: carriedBy(world, host.id, moments[0]).memoryMB,
-      processors:
-        moments.reduce((sum, at) => sum + loadOfHost(world, host.id, at).processors, 0) / moments.length,
-    }));
+    .map((node) => world.hosts[world.nodes[node].host]);
+
+/** In hundredths of a processor. Dynamic Memory has no such simple limit, so it counts as more than any host has. */
+const peaksByHost = indexBy(
+  'vms',
+  ({ phase }) => vmHost(phase),
+  (vm) => (vm.dynamicMemory ? 1e9 : Math.ceil(100 * maxProcessorsOf(vm)) + 1),
+);
+
+/** A recovery that takes weeks balances every half hour, and adding up the loads took a third of its reads. */
+const staysBelow = (world: ReadWorld, host: Loaded['host'], limit: number): boolean => {
+  const processors = (PARENT_LOAD.processors + peaksByHost.sum(world, host.id) / 100) / speedOf(host);
+  const memoryMB = host.ramMB - freeMemoryMB({ world }, host.id) + comingMB(world, host.id);
+  return shareOf({ host, memoryMB, processors }) < limit;
+};
+
+const loadsOf = (world: ReadWorld, hosts: Loaded['host'][], moments: readonly LoadMoment[]): Loaded[] =>
+  hosts.map((host) => {
+    const machines = host.vms.map((id): LoadedVm => {
+      const { app, vcpus, ramMB, load, surge, phase } = world.vms[id];
+      return { id, app, vcpus, ramMB, load, surge, phase };
+    });
+    const processors = sumOf(moments, (at) => hostLoad(host, machines, at).processors) / moments.length;
+    return { host, memoryMB: carriedMB(world, host.id), processors };
+  });
 
 type Plan = Map<VmId, HostId>;
 
@@ -83,8 +114,7 @@ const relieve = (world: ReadWorld, from: Loaded, { loads, limit, moment, plan }:
 
 /** Loads mean little while virtual machines are moving. */
 const isBusy = (world: ReadWorld, cluster: ClusterId): boolean =>
-  queuedIn(world, cluster).length > 0 ||
-  world.clusters[cluster].groups.some((id) => world.groups[id].work.kind !== 'none');
+  queuedIn(world, cluster).length > 0 || workingGroups.sum(world, cluster) > 0;
 
 const balance = (check: 'balance' | 'balanceOnJoin'): Rule<'cluster'> =>
   whenDue(check, (ctx, id) => {
@@ -96,7 +126,13 @@ const balance = (check: 'balance' | 'balanceOnJoin'): Rule<'cluster'> =>
     if (isBusy(world, id)) return checkIn(ctx, id, check, WHILE_BUSY_MS);
     const momentAt = momentsIn(world);
     const moments = MINUTES_BACK.map((back) => momentAt(Math.max(0, world.now - back * MINUTE)));
-    const loads = loadsIn(world, id, moments);
+    // No load is below zero, so the limit is never lower than this.
+    const lowest = loadLimit(cluster, [0]);
+    const hosts = hostsOf(world, id);
+    const near = moments.every(isWithinPeak) ? hosts.filter((it) => !staysBelow(world, it, lowest)) : hosts;
+    const nearLoads = loadsOf(world, near, moments);
+    if (nearLoads.every((one) => shareOf(one) <= lowest)) return;
+    const loads = near.length === hosts.length ? nearLoads : loadsOf(world, hosts, moments);
     const shares = loads.map((one) => shareOf(one));
     const run: Run = { loads, limit: loadLimit(cluster, shares), moment: moments[0], plan: new Map() };
     for (const from of loads.toSorted((a, b) => shareOf(b) - shareOf(a))) {

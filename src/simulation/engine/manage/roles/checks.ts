@@ -3,6 +3,10 @@ import type { ClusterId, Ids } from '../../../domain/ids.ts';
 import type { RoleCheck } from '../../../domain/roles/records.ts';
 import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
 import { PRIORITY } from '../../kernel/priority.ts';
+import { indexBy } from '../../kernel/indexes.ts';
+
+/** By cluster. */
+export const workingGroups = indexBy('groups', ({ work, cluster }) => work.kind !== 'none' && cluster);
 
 export const checkIn = (
   ctx: Ctx,

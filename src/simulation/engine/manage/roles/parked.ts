@@ -18,8 +18,9 @@ import { freeMemoryMB } from '../../hardware/free-memory.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { unplan } from '../../kernel/outages.ts';
 import type { World } from '../../kernel/world.ts';
-import { checkIn, whenDue } from './checks.ts';
+import { checkIn, whenDue, workingGroups } from './checks.ts';
 import { higherThan, type Group } from './waits.ts';
+import { indexBy } from '../../kernel/indexes.ts';
 
 const WHILE_BUSY_MS = 5 * SECOND;
 
@@ -83,12 +84,16 @@ const startOn = (ctx: Ctx, { id, owner }: Group, node: NodeId): void => {
   else beginOffline(ctx, id, node, 'placement', eventId);
 };
 
+const parkedGroups = indexBy('groups', ({ parked, cluster }) => Boolean(parked) && cluster);
+
 /** Starts one parked group at a time, highest priority first, so that no memory is counted twice. */
 export const parkedChecked = whenDue('parked', (ctx, cluster) => {
   const { world } = ctx;
-  const all = world.clusters[cluster].groups.map((id) => world.groups[id]);
-  const parked = all.filter((group) => group.parked && isActiveNode(world, group.owner) && !group.stranded);
-  const isStarting = all.some(({ work }) => work.kind !== 'none' && work.kind !== 'movingLive');
+  const parked = parkedGroups
+    .records(world, cluster)
+    .filter((group) => isActiveNode(world, group.owner) && !group.stranded);
+  if (parked.length === 0) return;
+  const isStarting = workingGroups.records(world, cluster).some(({ work }) => work.kind !== 'movingLive');
   for (const group of parked.toSorted((a, b) => priorityOf(b) - priorityOf(a))) {
     if (isStarting || isBusy(world, group)) return checkIn(ctx, cluster, 'parked', WHILE_BUSY_MS);
     if (missingOf(world, group.id).length === 0) {

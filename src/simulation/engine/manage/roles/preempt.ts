@@ -50,11 +50,11 @@ const victimsFor = (world: ReadWorld, vm: Machine, host: HostId): Group[] => {
 
 /** Waits for memory that is already being freed, so that no more is preempted than necessary. */
 export const preemptionWait = (world: ReadWorld, vm: Machine, host: HostId): StartWait | null => {
-  const isSaving = world.hosts[host].vms.some((id) => {
+  const isPreempted = (id: VmId) => {
     const { group, phase } = world.vms[id];
     return phase.kind === 'saving' && group !== null && world.groups[group].parked?.why === 'preempted';
-  });
-  return isSaving && missingMB(world, vm, host) > 0
+  };
+  return missingMB(world, vm, host) > 0 && world.hosts[host].vms.some(isPreempted)
     ? { why: 'preemption', by: world.hosts[host].name, until: null }
     : null;
 };

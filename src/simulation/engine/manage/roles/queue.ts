@@ -7,6 +7,7 @@ import { awaitWindow } from '../../cluster/groups/failback-window.ts';
 import { noteLeaving } from '../../cluster/groups/group.ts';
 import { beginLive } from '../../hyperv/live-migration.ts';
 import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
+import { indexBy } from '../../kernel/indexes.ts';
 import { allOf } from '../../kernel/small-tables.ts';
 import { PRIORITY } from '../../kernel/priority.ts';
 import { busyWith, checkLive } from '../../checks/live-checks.ts';
@@ -140,15 +141,16 @@ const tryOne = (ctx: Ctx, vm: VmId, full: Set<HostId>): void => {
   return to === null ? toBestNode(ctx, vm, move) : toNamedNode(ctx, vm, move, to);
 };
 
+const queuedMachines = indexBy('vms', ({ queued }) => queued !== undefined);
+
 /**
  * Returns a cluster's queued virtual machines in request order. Those whose host was evicted are handled by whichever
  * cluster checks next.
  */
 export const queuedIn = (world: ReadWorld, cluster: ClusterId): VmId[] =>
-  allOf(world.vms)
-    .filter(
-      ({ queued }) => queued !== undefined && (world.hosts[queued.from]?.cluster ?? cluster) === cluster,
-    )
+  queuedMachines
+    .records(world)
+    .filter(({ queued }) => (world.hosts[queued!.from]?.cluster ?? cluster) === cluster)
     .toSorted((a, b) => a.queued!.number - b.queued!.number)
     .map(({ id }) => id);
 

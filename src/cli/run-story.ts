@@ -4,10 +4,11 @@ import { traceTime } from '../simulation/domain/outages/event-text.ts';
 import { counted } from '../simulation/domain/text/listed.ts';
 import { closingAt, type Insurance } from '../simulation/domain/replay/insurance.ts';
 import type { Beat, Scene } from '../simulation/domain/replay/story.ts';
-import { playStory } from '../present/story/play.ts';
+import { playBeats } from '../present/story/play.ts';
 import { readStory, withDatacenters } from '../present/story/read.ts';
 import type { RunArguments } from './arguments.ts';
 import { contentOf, refusedFile, type CliEnvironment } from './input.ts';
+import { runToCompletion } from '../lib/slices.ts';
 
 const indented = (line: string): string => `  ${line}`;
 
@@ -78,7 +79,7 @@ export const runStory = (args: RunArguments, environment: CliEnvironment): numbe
     story: { beats },
     mistakes,
     untrue,
-  } = playStory(read.story, checked.datacenters);
+  } = runToCompletion(playBeats(read.story, checked.datacenters));
   for (const line of args.format === 'text' ? beats.flatMap(beatLines) : beats.map(beatJson))
     environment.out(line);
   const wrong = refusedFile(args.file, [...mistakes, ...untrue]).lines;

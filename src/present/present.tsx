@@ -18,6 +18,8 @@ import { call } from '../api/client/call.ts';
 import { askRisks } from '../plan/risks/worker/client.ts';
 import type { RisksJob } from '../plan/risks/model/analysis.ts';
 import type { RiskQuery } from './views/requests.ts';
+import { idle } from '../console/ui/loading/idle.ts';
+import { savesData } from '../simulation/worker/client/saves-data.ts';
 
 /** Loaded on demand because it includes the engine, which the stage does not need for the open datacenter. */
 const storyFiles = () => import('./story-files.ts');
@@ -63,6 +65,11 @@ export function Present({ files, stories = ALL_STORIES, onWatched, onLearn, ...p
   const carried = hasCarried() ? use(readCarried()) : null;
   useEffect(() => {
     delete document.documentElement.dataset.arriving;
+    // Opening a story reports a failure.
+    if (!savesData())
+      idle()
+        .then(async () => (await storyFiles()).prepareStories())
+        .catch(() => {});
   }, []);
   const worstParts = useWorstParts();
   const store = useStore();

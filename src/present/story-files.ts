@@ -7,14 +7,16 @@ import { FNV_START, fold, mix } from '../simulation/domain/text/text-hash.ts';
 import { withHourCost } from '../plan/cost/views/compared.ts';
 import type { SimMs } from '../simulation/domain/units.ts';
 import { downloadJson } from '../lib/browser/download.ts';
-import type { OpenedStory, StorySource, StoryWatch } from './views/use-story.ts';
-import type { storyTasks } from './story/tasks.ts';
+import type { OpenedStory, StoryPart, StorySource, StoryWatch } from './views/use-story.ts';
+import type { Refused } from './story/read.ts';
+import type { MarkedStory } from './story/tasks.ts';
 import { askStory } from './story/client.ts';
 import type { StoryFiles } from './story/pack.ts';
 import type { StoryInput } from './story/schema.ts';
 import { isStory, STORY_FORMAT, DATACENTER_NEXT_STEPS } from '../simulation/scenario/file-kind.ts';
 import { ONE_OBJECT, readJsonFile } from '../simulation/scenario/json-file.ts';
 import { formatQuantity } from '../lib/format/format.ts';
+import { sharedPool } from '../lib/workers/shared-pool.ts';
 
 /** The stage replays a story in the page, which a huge datacenter would freeze. */
 const LARGEST_MB = 8;
@@ -39,7 +41,7 @@ const jsonOf = async (file: File): Promise<unknown> => {
 /** What the worker has found of each scenario. */
 const knownMarks = new WeakMap<Scenario, readonly SimMs[]>();
 
-const storyIn = (played: ReturnType<typeof storyTasks.play>): PlayedStory => {
+const storyIn = (played: MarkedStory | Refused): PlayedStory => {
   if (played.ok) {
     for (const [scenario, marks] of played.marks) knownMarks.set(scenario, marks);
     return played.story;
@@ -49,26 +51,37 @@ const storyIn = (played: ReturnType<typeof storyTasks.play>): PlayedStory => {
   throw new Error(`${field === '' ? '' : `${field}: `}${reason} ${next}${more}`);
 };
 
-/** Resolves when the first beat is played. The worker then plays the whole story. */
+/** Resolves when the first beat is played. The worker then plays the others, unless `signal` has aborted before. */
 const prepare = async (files: StoryFiles, money: PresenterMoney, signal?: AbortSignal) => {
-  const first = await askStory('play', [files, money, 1], { signal });
-  const whole = askStory('play', [files, money, Infinity]).then(storyIn);
-  // The caller awaits it later, or never if another story has been opened by then.
-  whole.catch(() => {});
-  // The message counts the problems of all beats.
-  if (!first.ok) return { opening: await whole, upcoming: [], whole };
-  const { upcoming, takes, basis, isReal } = first;
-  return {
-    opening: storyIn(first),
-    upcoming,
-    whole,
-    isReal,
-    ...(takes && { takes: { kind: takes, basis } }),
+  signal?.throwIfAborted();
+  const [first, playing] = [Promise.withResolvers<MarkedStory>(), new AbortController()];
+  const cancel = () => playing.abort();
+  signal?.addEventListener('abort', cancel);
+  let pending = Promise.withResolvers<StoryPart>();
+  const parts = pending.promise;
+  const onProgress = (played: MarkedStory) => {
+    const { resolve } = pending;
+    pending = Promise.withResolvers();
+    resolve({ story: storyIn(played), upcoming: played.upcoming, next: pending.promise });
+    first.resolve(played);
   };
+  const whole = askStory('play', [files, money], { signal: playing.signal, onProgress }).then((played) => {
+    if (played.ok) first.resolve(played);
+    return storyIn(played);
+  });
+  // After the first beat, the caller awaits it later, or never if another story has been opened by then.
+  whole.catch(first.reject);
+  const { story, upcoming, takes, basis, isReal } = await first.promise;
+  signal?.removeEventListener('abort', cancel);
+  const next = parts.then((part) => part.next);
+  return { opening: story, upcoming, next, whole, isReal, ...(takes && { takes: { kind: takes, basis } }) };
 };
 
 /** It brings the engine, which loads while the worker starts. */
 const loadRuns = () => import('./story/seekable-run.ts');
+
+/** Loads the code of stories in the page and in a worker, while the presenter chooses one. */
+export const prepareStories = () => Promise.all([loadRuns(), sharedPool().prepare('story')]);
 
 const inOneFile = (story: unknown): StoryFiles => ({ story, datacenter: undefined, others: new Map() });
 

@@ -106,13 +106,17 @@ const outagesEndingIn = ({ beats }: StoryFile, i: number, take: Take, findings: 
       return [written, played] as const;
     });
 
-/** Plays all beats. The returned story stops before the first beat that does not end. */
-export const playStory = (
+export type PlayedBeats = { story: PlayedStory } & Findings;
+
+/**
+ * Plays all beats. After each but the last, it yields a function that returns the story so far. The returned story stops
+ * before the first beat that does not end.
+ */
+export function* playBeats(
   file: StoryFile,
   datacenters: Datacenters,
   money: StoryAmounts | null = amountsOf(file, datacenters[file.datacenter]),
-  maxBeats = Infinity,
-): { story: PlayedStory } & Findings => {
+): Generator<() => PlayedBeats, PlayedBeats> {
   const takeOf = (name: string) => newTake(withAmounts(datacenters[name], money), money);
   const findings: Findings = { mistakes: [], untrue: [] };
   const outages = new Map<WrittenOutage, PlayedOutage>();
@@ -128,7 +132,17 @@ export const playStory = (
     comparison: file.comparison,
     played: (written.outages ?? []).map((one) => outages.get(one)!),
   });
-  for (const [i, beat] of file.beats.slice(0, maxBeats).entries()) {
+  const soFar = (): PlayedBeats => {
+    const scenarios = takes.map(scenarioOfTake);
+    const beats = playedBeats.map(({ beat, take }) => ({ ...beat, scenario: scenarios[take] }));
+    const { title, audience = '', shows = '' } = file;
+    const scenario = beats.at(0)?.scenario ?? scenarios[0];
+    const isComparison = file.beats.some((beat) => (beat.camera?.sides.length ?? 0) > 1);
+    const card = { title, takes: file.takes ?? '', audience, shows };
+    return { story: { ...card, scenario, money, beats, isComparison }, ...findings };
+  };
+  for (const [i, beat] of file.beats.entries()) {
+    if (i > 0) yield soFar;
     if (beat.datacenter) {
       takes.push(takeOf(beat.datacenter));
       [camera, rooms] = [EVERYTHING, beat.datacenter === file.datacenter ? file.rooms : undefined];
@@ -148,11 +162,5 @@ export const playStory = (
     const say = withStoryFigures(beat.say ?? '', take);
     playedBeats.push({ beat: { title: beat.title, ...played, say, whatIfs }, take: takes.length - 1 });
   }
-  const scenarios = takes.map(scenarioOfTake);
-  const beats = playedBeats.map(({ beat, take }) => ({ ...beat, scenario: scenarios[take] }));
-  const { title, audience = '', shows = '' } = file;
-  const scenario = beats.at(0)?.scenario ?? scenarios[0];
-  const isComparison = file.beats.some((beat) => (beat.camera?.sides.length ?? 0) > 1);
-  const card = { title, takes: file.takes ?? '', audience, shows };
-  return { story: { ...card, scenario, money, beats, isComparison }, ...findings };
-};
+  return soFar();
+}

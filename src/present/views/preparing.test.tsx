@@ -1,14 +1,14 @@
 import { act, cleanup, fireEvent, screen } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { PlayedStory } from '../../simulation/domain/replay/story.ts';
-import { openStory } from '../story/open.ts';
+import { openByBeats } from '../story/open.ts';
 import { createSeekableRun } from '../story/seekable-run.ts';
 import { fileOf, played } from '../story/testing/files.ts';
 import { disconnect } from '../../console/store/window/connection.ts';
 import { NoticesProvider } from '../../console/ui/layout/notices.tsx';
 import { openConsole } from '../../console/features/faults/testing/console.tsx';
 import { Presentation } from './presentation.tsx';
-import type { StoryLibrary } from './use-story.ts';
+import type { StoryLibrary, StoryPart } from './use-story.ts';
 
 const ID = 'a-dead-node';
 const story = played(ID);
@@ -25,16 +25,24 @@ afterEach(() => {
   disconnect();
 });
 
+const firstBeats = (count: number) => {
+  const beats = openByBeats(fileOf(ID, 'story'), fileOf(ID, 'datacenter'));
+  const part = beats.drop(count - 1).find(() => true)!();
+  if (!part.ok) throw new Error('A beat has a mistake.');
+  return part;
+};
+
 /** Opens the story by its address. The test decides when the rest of it arrives. */
 const opened = async (beat: number) => {
-  const first = openStory(fileOf(ID, 'story'), fileOf(ID, 'datacenter'), {}, new Map(), 1);
-  if (!first.ok) throw new Error('The first beat has a mistake.');
+  const first = firstBeats(1);
+  const part = Promise.withResolvers<StoryPart>();
   const { promise: whole, resolve, reject } = Promise.withResolvers<PlayedStory>();
   const library: StoryLibrary = {
     stories: [{ ...story, id: ID, topic: '' }],
     open: async () => ({
       opening: first.story,
       upcoming: first.upcoming,
+      next: part.promise,
       whole,
       createSeekableRun,
       withMoney: unused,
@@ -58,6 +66,8 @@ const opened = async (beat: number) => {
     ),
   );
   return {
+    grow: (count: number) =>
+      act(async () => part.resolve({ ...firstBeats(count), next: new Promise(() => {}) })),
     complete: () => act(async () => resolve(story)),
     fail: (message: string) => act(async () => reject(new Error(message))),
   };
@@ -76,6 +86,18 @@ describe('a story whose later beats are being prepared', () => {
     expect(root.querySelector('.stage-badge')!.textContent).toBe('Preparing…');
     await complete();
     expect([beatShown(), sentence()]).toEqual(['2', story.beats[1].screen]);
+  });
+
+  it('when the second beat is ready, then Next goes on to it, and only the third is waited for', async () => {
+    const { grow, complete } = await opened(1);
+    await press('PageDown');
+    await grow(2);
+    expect([beatShown(), sentence()]).toEqual(['2', story.beats[1].screen]);
+    await press('PageDown');
+    await press('PageDown');
+    expect([beatShown(), root.querySelector('.stage-badge')!.textContent]).toEqual(['2', 'Preparing…']);
+    await complete();
+    expect(beatShown()).toBe('3');
   });
 
   it('when Next is pressed four times, then only the second beat follows', async () => {

@@ -61,7 +61,7 @@ function Beats({ talk, position: { beat, scene, at } }: { talk: Talk; position: 
           type="button"
           aria-label={title}
           aria-current={i === beat ? 'step' : undefined}
-          onClick={() => talk.whenComplete((whole) => whole.play(i))}
+          onClick={() => talk.whenReady(i, (ready) => ready.play(i))}
         >
           <Bar fraction={i === beat ? played : Number(i < beat)} />
           {(titles.length <= MAX_TITLES || i === beat) && <span>{title}</span>}

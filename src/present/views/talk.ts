@@ -106,21 +106,22 @@ export class Talk {
   }
 
   /**
-   * Runs input that may need later beats: now, or else on the talk that `completed` returns. Only the last input waits,
-   * because a presenter who sees nothing happen presses the key again.
+   * Runs input that needs a beat: now, or else on the talk that has it. Only the last input waits, because a presenter
+   * who sees nothing happen presses the key again.
    */
-  whenComplete(input: (talk: Talk) => void): void {
-    if (this.isComplete) return input(this);
-    this.#waiting = input;
-    this.position.setState({ isWaiting: true });
+  whenReady(beat: number, input: (talk: Talk) => void): void {
+    const isReady = this.isComplete || beat < this.story.beats.length;
+    this.#waiting = isReady ? undefined : (talk) => talk.whenReady(beat, input);
+    if (!isReady || this.position.getState().isWaiting) this.position.setState({ isWaiting: !isReady });
+    if (isReady) input(this);
   }
 
-  /** Returns a talk of the whole story that continues from the picture shown, after the input that has waited. */
-  completed(whole: PlayedStory): Talk {
-    const talk = new Talk(whole, this.#seekableRunOf);
+  /** Returns a talk with more beats that continues from the picture shown, after the input that has waited. */
+  grown(story: PlayedStory, upcoming?: readonly string[]): Talk {
+    const talk = new Talk(story, this.#seekableRunOf, upcoming);
     const shown = this.position.getState();
     // The run stays, so that the picture is not drawn again. The pace depends on the first mark after the beat, too.
-    const { marks } = (shown.aside ? shown : talk.position.getState()).seekableRun;
+    const { marks } = (shown.aside ? shown : talk.#beat(shown.beat)).seekableRun;
     talk.position.setState({ ...shown, seekableRun: { ...shown.seekableRun, marks }, isWaiting: false });
     this.#waiting?.(talk);
     return talk;

@@ -42,7 +42,7 @@ export const useAddress = ({ story, position, library, attempt }: PresentationSt
     const at = /^\d+$/.test(values.get('at') ?? '') ? Number(values.get('at')) : undefined;
     if (id === null || (written === story.id && wanted === beat && at === undefined)) return;
     attempt(() => {
-      if (id === story.id) return story.talk?.whenComplete((talk) => talk.showAt(wanted, at));
+      if (id === story.id) return story.talk?.whenReady(wanted, (talk) => talk.showAt(wanted, at));
       if (library.stories.some((one) => one.id === id)) return story.open(id, { ...start, at });
       write(null);
       throw new Error(`There is no story ${shown(id)}. Choose one from the list.`);

@@ -86,11 +86,11 @@ const storyClock = (
     if (position.at < position.scene.to) current.setPlaying(!position.isPlaying);
     else next(current);
   };
-  // While the first beat plays, the keys need nothing of the later ones.
+  // While a beat plays, the keys need nothing of the later ones.
   const run = (input: (current: Talk) => void) => () => {
-    const { at, scene, isWaiting } = talk.position.getState();
+    const { at, beat, scene, isWaiting } = talk.position.getState();
     if (at < scene.to && !isWaiting) input(talk);
-    else talk.whenComplete(input);
+    else talk.whenReady(beat + 1, input);
   };
   return {
     back: { label: 'Back', icon: 'step-back', key: 'PageUp', run: run((current) => current.back()) },

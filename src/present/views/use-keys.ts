@@ -50,7 +50,7 @@ const askLater = (key: string, { talk, attempt }: PresentationState): (() => voi
     const whatIf = whole.questions().at(Number(key) - 1);
     if (whatIf) whole.ask(whatIf);
   };
-  return () => attempt(() => talk.whenComplete(ask));
+  return () => attempt(() => talk.whenReady(Infinity, ask));
 };
 
 const actOf = (

@@ -14,12 +14,16 @@ import { earlierMoney, saveMoney, loadMoney, type MoneyOwner } from './saved-amo
 import { Talk } from './talk.ts';
 import type { RiskQuery } from './requests.ts';
 
+/** The first beats of a story, and the titles of the others. `next` has more of them, unless the whole story comes first. */
+export type StoryPart = { story: PlayedStory; upcoming: readonly string[]; next: Promise<StoryPart> };
+
 /** A story whose first beat can be shown, while a worker plays the rest. */
 export type StoryPreparation = {
   /** The story with only its first beat. */
   opening: PlayedStory;
   /** The titles of the other beats. */
   upcoming: readonly string[];
+  next?: Promise<StoryPart>;
   /** Fails with a message for the presenter if a later beat has a mistake. */
   whole: Promise<PlayedStory>;
 };
@@ -94,7 +98,7 @@ const ownerOf = ({ opened, id }: Pick<Last, 'opened' | 'id'>): MoneyOwner =>
 type Start = { beat?: number; at?: SimMs; hour?: number };
 
 /** A story that is ready for the stage. `whole` replaces the story of its talk, if that is not complete. */
-type Ready = Last & Pick<StoryPreparation, 'whole'>;
+type Ready = Last & Pick<StoryPreparation, 'whole' | 'next'>;
 
 /** A start in a later beat waits for the whole story. */
 const prepare = async (
@@ -102,7 +106,7 @@ const prepare = async (
   { beat, at, hour }: Start,
 ): Promise<Ready> => {
   const isPriced = opened.takes && money[opened.takes.kind];
-  const { opening, upcoming, whole: priced } = isPriced ? await opened.withMoney(money) : opened;
+  const { opening, upcoming, next, whole: priced } = isPriced ? await opened.withMoney(money) : opened;
   // The claims of a story are checked only with the amounts of its file.
   const whole = opened.whole.then(() => priced);
   // `begin` reports a failure, unless another story has been requested by then.
@@ -113,7 +117,7 @@ const prepare = async (
       : new Talk(opening, opened.createSeekableRun, upcoming);
   if (beat !== undefined) talk.showAt(beat, at);
   if (hour !== undefined) talk.setHour(hour);
-  return { talk, opened, id, money, earlier, whole };
+  return { talk, opened, id, money, earlier, whole, next };
 };
 
 type StoryOptions = {
@@ -140,15 +144,21 @@ export const useStory = (library: StoryLibrary, { isAwaited, onLoading, onMistak
     [],
   );
 
-  const begin = ({ whole, ...next }: Ready) => {
-    const { talk } = next;
+  const begin = ({ whole, next, ...begun }: Ready) => {
+    let { talk } = begun;
     const previous = useLast.getState();
     const isCurrent = () => useLast.getState()?.talk === talk;
-    useLast.setState(next);
+    useLast.setState(begun);
+    const grow = (story: PlayedStory, upcoming?: readonly string[]) => {
+      if (isCurrent() && !talk.isComplete) useLast.setState({ talk: (talk = talk.grown(story, upcoming)) });
+    };
+    const follow = (part: StoryPart): void => {
+      grow(part.story, part.upcoming);
+      void part.next.then(follow);
+    };
+    void next?.then(follow);
     whole.then(
-      (story) => {
-        if (isCurrent() && !talk.isComplete) useLast.setState({ talk: talk.completed(story) });
-      },
+      (story) => grow(story),
       (error: Error) => {
         if (!isCurrent()) return;
         useLast.setState(previous?.talk.isComplete ? previous : null, true);

@@ -124,7 +124,7 @@ const questionsAbout = (world: World): { [N in WorldQueryName]: QueryArgs<N> } =
 
 const longestSliceMs = (work: Sliced<unknown>): number => {
   for (let longest = 0; ;) {
-    let step!: IteratorResult<void, unknown>;
+    let step!: IteratorResult<unknown, unknown>;
     longest = Math.max(
       longest,
       msOf(() => (step = work.next())),

@@ -39,9 +39,10 @@ export type Browser = {
 const START_TIMEOUT_MS = 5_000;
 /**
  * Time to wait for a response of the service worker. After that, the request is repeated in the page, which waits for
- * an action that is already in progress.
+ * an action that is already in progress. A read that a handler is working on may take longer, since it would start over.
  */
 const TIMEOUT_MS = 8_000;
+const READ_ID = 'X-Failover-Lab-Read';
 
 /** A script cannot fall back to the page, so it waits much longer for the service worker than the console does. */
 const READY_TIMEOUT_MS = 60_000;
@@ -76,7 +77,13 @@ const whole = async (response: Response): Promise<Response> => {
 };
 
 export const createApi = async (environment: ApiEnvironment, browser: Browser): Promise<StartedApi> => {
-  const handlers = createHandlers(environment);
+  /** The reads that are with the service worker. `hasArrived`: it has passed the request on to a handler. */
+  const reads = new Map<string | null, { signal: AbortSignal; hasArrived: boolean }>();
+  const signalOf = ({ headers }: Request) => {
+    const read = reads.get(headers.get(READ_ID));
+    return read && Object.assign(read, { hasArrived: true }).signal;
+  };
+  const handlers = createHandlers({ ...environment, signalOf });
   const inPage = createApiFetch(environment, handlers);
   let mode: ApiMode = 'page';
   let inCharge: InCharge = () => false;
@@ -106,12 +113,20 @@ export const createApi = async (environment: ApiEnvironment, browser: Browser): 
   };
 
   const overWorker = async (request: Request): Promise<Response | null> => {
+    const [id, read, late] = [newKey(), { signal: request.signal, hasArrived: false }, new AbortController()];
+    if (request.method === 'GET') {
+      reads.set(id, read);
+      request.headers.set(READ_ID, id);
+    }
+    void over(browser.timeout(TIMEOUT_MS)).then(() => read.hasArrived || late.abort());
     try {
-      const signal = AbortSignal.any([request.signal, browser.timeout(TIMEOUT_MS)]);
+      const signal = AbortSignal.any([request.signal, late.signal]);
       const response = await browser.fetch(request, { signal });
       if (response.headers.has(OURS)) return await whole(response);
     } catch (error) {
       if (request.signal.aborted) throw error;
+    } finally {
+      reads.delete(id);
     }
     if (trusted) distrustWorker();
     return null;

@@ -17,7 +17,7 @@ const valueIn = <T>(reply: { ok: true; value: T } | LinkError, view: View): T =>
   return reply.value;
 };
 
-export const workerAccess = (link: Link, requested: View): WorkerAccess => ({
-  ask: async (name, args, view = requested) => valueIn(await link.ask(name, args, view), view),
+export const workerAccess = (link: Link, requested: View, signal?: AbortSignal): WorkerAccess => ({
+  ask: async (name, args, view = requested) => valueIn(await link.ask(name, args, view, signal), view),
   resultOf: async (reply) => valueIn(await reply, requested),
 });

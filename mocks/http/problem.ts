@@ -145,7 +145,8 @@ export const onlyPresent = (view: View): Problem =>
 
 /** The problem for a request that the worker cannot answer or run. */
 export const linkProblem = ({ error, message, field, next }: LinkError, view: View): Problem =>
-  problem(error, {
+  // Nobody reads the response to a canceled request.
+  problem(error === 'canceled' ? 'internal-error' : error, {
     detail: message,
     next,
     field: field ?? (error === 'unknown-view' ? viewField(view) : null),

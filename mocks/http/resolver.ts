@@ -26,6 +26,8 @@ export type ApiEnvironment = {
   link: Link;
   /** The URL of the app's folder, with a trailing slash. */
   base: URL;
+  /** Returns the signal of the original request, which the copy that a service worker passes on does not follow. */
+  signalOf?: (request: Request) => AbortSignal | undefined;
   readScenario: ReadScenario;
   /** Saves the open datacenter in My datacenters, and opens another one. */
   openOther: Link['open'];

@@ -80,7 +80,9 @@ const resolve = async (name: OperationName, { request, params }: Matched, enviro
   const needsPresent = operation.method !== 'GET' || name === 'openapi';
   if (needsPresent && !(await isPresent(view, environment))) throw onlyPresent(view);
 
-  const call = { ...environment, ...workerAccess(environment.link, view), ...parts };
+  // An action is completed even if nobody waits for its response.
+  const signal = operation.method === 'GET' ? (environment.signalOf?.(request) ?? request.signal) : undefined;
+  const call = { ...environment, ...workerAccess(environment.link, view, signal), ...parts };
   // Each resolver gets the values that its own schemas parsed, which the compiler cannot follow through the table.
   const resolver = RESOLVERS[name] as unknown as (call: object) => Promise<unknown>;
   const run = async () => succeeded(name, await resolver(call), call);

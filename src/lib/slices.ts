@@ -3,7 +3,8 @@
  * never depends on a clock.
  */
 
-export type Sliced<T> = Generator<void, T, void>;
+/** It may yield how far it is, from 0 to 1. */
+export type Sliced<T> = Generator<number | void, T, void>;
 
 /** Runs a calculation to its end. */
 export const runToCompletion = <T>(work: Generator<unknown, T>): T => {

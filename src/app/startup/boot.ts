@@ -21,6 +21,7 @@ import { withFirstAnswers } from './first-answers.ts';
 import { browserEnvironment } from '../../simulation/worker/client/environment.ts';
 import { startWorker } from '../workers/start-worker.ts';
 import { SLOTS } from '../parts.tsx';
+import { noteQueryProgress } from '../../console/store/window/long-work.ts';
 
 declare global {
   /** Lets scripts wait for the API: see docs/api.md. */
@@ -91,13 +92,14 @@ export const boot = (firstPicture: Promise<void>): Lab => {
       ...(arrival && { openCarried: async (open) => (await arrival).openCarried(open) }),
       openFirst: async () => withFirstAnswers(await loadFirst(), store, queries),
       acted: pace.hurry,
+      progressed: noteQueryProgress,
     },
     browserEnvironment(startWorker),
   );
   const files = lazyFiles(link, store, base, SLOTS.fileHooks);
   const { api, load } = lazily(firstPicture, async () => {
     const { startApi } = await import('./start-api.ts');
-    return startApi(link, { base, files, store });
+    return startApi(link, { base, files, store, queries });
   });
   link.onStatus((status) => applyStatus(store, status));
   link.onFrame(pace.take);

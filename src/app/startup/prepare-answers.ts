@@ -2,12 +2,14 @@
  * Gets the first answers ready while a visitor looks at the picture. Loading and compiling their code takes longer than
  * calculating them for a small datacenter. The simulation's worker already has the code of the forecasts.
  */
+import type { QueryClient } from '@tanstack/react-query';
 import { sharedPool } from '../../lib/workers/shared-pool.ts';
 import type { DatacenterStore } from '../../console/store/datacenter-store.ts';
 import { idle } from '../../console/ui/loading/idle.ts';
 import type { Link } from '../../simulation/worker/client/link.ts';
 import { savesData } from '../../simulation/worker/client/saves-data.ts';
 import { loadView } from '../routing/view.tsx';
+import { provideAnswer } from '../../console/api-hooks/use-current.ts';
 
 /** A larger datacenter would keep the worker busy for longer than the rehearsal saves. */
 const MAX_REHEARSED_VMS = 50;
@@ -20,11 +22,13 @@ const rehearseRisks = async (link: Link, store: DatacenterStore): Promise<void> 
     await sharedPool().prepare('risks', 'warmUp', [savedFile(saved.value.scenario, saved.value.past)]);
 };
 
-/** Hosts and Virtual Machines open with a forecast, which takes several times as long when its code first runs. */
-const rehearseForecast = async (link: Link, store: DatacenterStore): Promise<void> => {
-  const { vms } = store.getState().tables;
-  const host = vms.values().next().value?.lastHost;
-  if (host && vms.size <= MAX_REHEARSED_VMS) await link.ask('restartForecast', { host, mayBeRough: true });
+/** Virtual Machines opens with this forecast. It is shown as long as nothing has happened since. */
+const prepareForecast = async (link: Link, store: DatacenterStore, queries: QueryClient): Promise<void> => {
+  const state = store.getState();
+  const host = state.tables.vms.values().next().value?.lastHost;
+  if (!host || state.tables.vms.size > MAX_REHEARSED_VMS || state.past) return;
+  const reply = await link.ask('restartForecast', { host, mayBeRough: false });
+  if (reply.ok && reply.value) provideAnswer(queries, state, ['restarts', host], reply.value);
 };
 
 /** One worker of the pool loads the engine, and the code of the most common questions. */
@@ -34,14 +38,19 @@ const prepareWorker = async (link: Link, store: DatacenterStore): Promise<void> 
   await Promise.all(['cost', 'files', 'whatIf'].map((subject) => pool.prepare(subject)));
 };
 
-export const prepareAnswers = async (link: Link, store: DatacenterStore): Promise<void> => {
+export const prepareAnswers = async (
+  link: Link,
+  store: DatacenterStore,
+  queries: QueryClient,
+): Promise<void> => {
   if (savesData()) return;
   const worker = idle().then(() => prepareWorker(link, store));
   const steps = [
     () => import('../dialogs/dialogs.tsx'),
     () => import('../../console/features/faults/fault-dialog.tsx'),
     () => loadView('weak-points'),
-    () => rehearseForecast(link, store),
+    () => loadView('virtual-machines'),
+    () => prepareForecast(link, store, queries),
   ];
   const page = async () => {
     for (const step of steps) await idle().then<unknown>(step);

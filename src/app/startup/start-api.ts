@@ -1,4 +1,5 @@
 /** Starts the management API with the console's own handling of files and stored datacenters. */
+import type { QueryClient } from '@tanstack/react-query';
 import { downloadJson } from '../../lib/browser/download.ts';
 import { startApi as startHandlers, type StartedApi } from '../../../mocks/browser.ts';
 import type { HeldWrites } from '../../lib/browser/held-writes.ts';
@@ -18,7 +19,7 @@ const NOT_SAVED_ERROR = {
   next: 'Save it to a file, then open another datacenter.',
 } as const;
 
-type ApiContext = { base: URL; files: LazyFiles; store: DatacenterStore };
+type ApiContext = { base: URL; files: LazyFiles; store: DatacenterStore; queries: QueryClient };
 
 const holdPrivateWork = (store: DatacenterStore, writes: HeldWrites): void => {
   const check = () => store.getState().isPrivate && writes.holdAll();
@@ -26,7 +27,10 @@ const holdPrivateWork = (store: DatacenterStore, writes: HeldWrites): void => {
   check();
 };
 
-export const startApi = async (link: Link, { base, files, store }: ApiContext): Promise<StartedApi> => {
+export const startApi = async (
+  link: Link,
+  { base, files, store, queries }: ApiContext,
+): Promise<StartedApi> => {
   if (globalThis.heldWrites) holdPrivateWork(store, globalThis.heldWrites);
   const startAgain: Link['startAgain'] = async (keepSetup) => {
     if (store.getState().status.kind !== 'crashed') return link.startAgain(keepSetup);
@@ -47,7 +51,7 @@ export const startApi = async (link: Link, { base, files, store }: ApiContext): 
       (await import('../../simulation/what-if/client.ts')).causesOfSaved(...args),
     openApi: () => downloadJson(new URL('openapi.json', base)) as Promise<Record<string, unknown>>,
   });
-  prepareAnswers(link, store).catch(() => {});
+  prepareAnswers(link, store, queries).catch(() => {});
   makeOfflineCopy().catch(() => {});
   return { ...api, fetch: persistAfterFirstAction(api.fetch, navigator.storage) };
 };

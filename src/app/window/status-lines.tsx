@@ -7,6 +7,7 @@ import { NoticeBar } from '../../console/ui/layout/notice-lines.tsx';
 import { StatusBadge } from '../../console/ui/controls/status-badge.tsx';
 import { DraftNotices } from './draft-notices.tsx';
 import { StorageNotices } from './storage-notices.tsx';
+import { ActionProgress, QueryProgress } from '../../console/components/long-work.tsx';
 
 type StatusLinesProps = { files: LazyFiles; onSave: () => void; onSetup: (draft: number) => void };
 
@@ -18,6 +19,10 @@ export function StatusLines({ onSetup, ...storage }: StatusLinesProps) {
       <ConnectionNotice />
       <div role="status">
         <PastNotice />
+      </div>
+      <div className="app-long-work">
+        <ActionProgress />
+        <QueryProgress />
       </div>
       <NoticeBar />
     </>

@@ -1,13 +1,19 @@
 import type { CommandArgs, CommandName } from '../../api/contract/commands.ts';
 import { newKey } from './commands.ts';
 import type { RunAction } from './run-action.tsx';
+import { noteActions } from '../store/window/long-work.ts';
 
 const sendInSequence = async (
   runAction: RunAction,
   actions: readonly { name: CommandName; args: CommandArgs[CommandName] }[],
 ): Promise<boolean> => {
   const gesture = newKey();
-  for (const { name, args } of actions) if (!(await runAction(name, args, gesture))) return false;
+  noteActions({ count: actions.length });
+  for (const [i, { name, args }] of actions.entries()) {
+    const isAccepted = await runAction(name, args, gesture);
+    noteActions({ sent: isAccepted ? 1 : actions.length - i });
+    if (!isAccepted) return false;
+  }
   return true;
 };
 

@@ -5,6 +5,7 @@ import type { DatacenterStore } from '../store/datacenter-store.ts';
 import { isRefusal, type ApiProblem } from '../../api/client/problem.ts';
 import { isCurrent, type Stamp } from './basis.ts';
 import { isStale, renewalAt, type LastRequest } from './renewal.ts';
+import { isSendingMany, longWork } from '../store/window/long-work.ts';
 
 /** A refusal is cached as data, because react-query would clear an error during each refetch. */
 export type QueryOutcome<T> = { answer?: T; problem?: ApiProblem; stamp?: Stamp | undefined };
@@ -77,7 +78,7 @@ export const autoRefresh = (
     clearTimeout(timer);
     onChange();
     const query = cache.get<QueryOutcome<unknown>>(hash);
-    if (query?.state.fetchStatus !== 'idle') return;
+    if (query?.state.fetchStatus !== 'idle' || isSendingMany()) return;
     const asked = lastRequestOf.get(query);
     const [stamp, now] = [query.state.data?.stamp, store.getState()];
     const isWithdrawn = stamp !== undefined && !isCurrent(stamp, now);
@@ -88,6 +89,7 @@ export const autoRefresh = (
   };
   const stops = [
     store.subscribe(plan),
+    longWork.subscribe((now, before) => !now.actions !== !before.actions && plan()),
     cache.subscribe(({ type, query }) => type === 'updated' && query.queryHash === hash && plan()),
   ];
   plan();

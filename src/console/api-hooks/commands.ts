@@ -15,6 +15,7 @@ import { newKey } from '../../api/new-key.ts';
 import { call } from '../../api/client/call.ts';
 import { useClient, type Client } from './client.tsx';
 import type { ApiProblem } from '../../api/client/problem.ts';
+import { isSendingMany } from '../store/window/long-work.ts';
 
 type Paired = { [N in CommandName]: { name: N; args: CommandArgs[N] } }[CommandName];
 
@@ -36,7 +37,8 @@ type CommandRequest = { name: CommandName; args: CommandArgs[CommandName]; gestu
  * handler. Forecasts can take seconds, so only settings that were changed elsewhere (status 412) are awaited.
  */
 export const refetchAll = (queries: QueryClient) => (_: unknown, problem: ApiProblem | null) => {
-  void queries.invalidateQueries();
+  // Renewing every answer after each of many actions would keep the worker from the next one.
+  if (!isSendingMany()) void queries.invalidateQueries();
   if (problem?.status !== 412) return undefined;
   return queries.refetchQueries(
     { predicate: ({ queryKey }) => queryKey[1] === 'present' },

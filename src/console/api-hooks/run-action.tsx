@@ -1,8 +1,10 @@
 /** Lets views start actions with one call, and shows the user why an action was refused. */
-import { createContext, useContext, type ReactNode } from 'react';
+import { useQueryClient } from '@tanstack/react-query';
+import { useEffect, createContext, useContext, type ReactNode } from 'react';
 import type { CommandArgs, CommandName } from '../../api/contract/commands.ts';
 import { newKey, useCommand } from './commands.ts';
 import { isUndone, type ApiProblem } from '../../api/client/problem.ts';
+import { longWork, noteActions } from '../store/window/long-work.ts';
 
 export type { CommandName };
 
@@ -29,9 +31,22 @@ const RunActionContext = createContext<RunAction | null>(null);
 
 export const RunActionProvider = ({ onProblem, children }: { onProblem: OnProblem; children: ReactNode }) => {
   const { mutateAsync } = useCommand();
-  const runAction: RunAction = async (name, args, gesture = gestureOfEvent()) => {
+  const queries = useQueryClient();
+  useEffect(
+    () =>
+      longWork.subscribe(({ actions }, before) => {
+        if (actions === null && (before.actions?.count ?? 0) > 1) void queries.invalidateQueries();
+      }),
+    [queries],
+  );
+  const runAction: RunAction = async (name, args, gesture) => {
+    // A sequence counts its own actions.
+    const own = Number(gesture === undefined);
+    noteActions({ count: own });
     try {
-      await mutateAsync({ name, args, gesture });
+      await mutateAsync({ name, args, gesture: gesture ?? gestureOfEvent() }).finally(() =>
+        noteActions({ sent: own }),
+      );
       return true;
     } catch (problem) {
       if (!isUndone(problem)) onProblem(problem as ApiProblem);

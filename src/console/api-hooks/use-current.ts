@@ -127,18 +127,26 @@ export type KnownAnswer = { [N in OperationName]: { name: N; options: CallOption
   | 'tolerance'
   | 'work'];
 
-/** Seeds the cache, so that `useAnswer` shows these responses immediately. It still requests them. */
+/** Seeds the cache with an answer about a state, so that `useCurrentAnswer` shows it at once. It still requests it. */
+export const provideAnswer = (
+  queries: QueryClient,
+  state: DatacenterState,
+  key: Question<unknown>['key'],
+  answer: unknown,
+): void => {
+  const queryKey = [queryScopeOf({ run: state.datacenter!.run, epoch: state.epoch }), ...key];
+  const cache = queries.getQueryCache();
+  if (cache.find({ queryKey })?.state.data) return;
+  const query = cache.build(queries, { queryKey, gcTime: Infinity });
+  query.setData({ answer, stamp: stampFor(key[0], state) });
+  // It is kept until its component mounts. Later timers must be 0, but react-query never shortens `gcTime`.
+  query.gcTime = 0;
+};
+
 export const provideAnswers = (
   queries: QueryClient,
   state: DatacenterState,
   known: readonly KnownAnswer[],
 ): void => {
-  const scope = queryScopeOf({ run: state.datacenter!.run, epoch: state.epoch });
-  for (const { name, options, answer } of known) {
-    const queryKey = [scope, name, options];
-    queries.setQueryData(queryKey, { answer, stamp: stampFor(name, state) });
-    // The default `gcTime` timer is already running, and keeps the response until its component mounts. Later timers
-    // must be 0, but react-query never shortens `gcTime`.
-    queries.getQueryCache().find({ queryKey })!.gcTime = 0;
-  }
+  for (const { name, options, answer } of known) provideAnswer(queries, state, [name, options], answer);
 };

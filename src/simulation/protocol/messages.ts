@@ -9,7 +9,7 @@ import type { Saved } from './saved.ts';
 import type { TimelineArgs, TimelineRequestName, TimelineValue } from './timeline.ts';
 
 /** Increment with every change of these messages. The stored format has its own version. */
-export const PROTOCOL_VERSION = 10;
+export const PROTOCOL_VERSION = 11;
 
 /**
  * The name of the Web Lock that each open window holds. Locks are shared across the origin, so it includes the app's
@@ -77,6 +77,8 @@ export type ToWorker =
     } & OpenOptions)
   /** Restart the current datacenter from its file or, with `keepSetup`, from its present setup. */
   | { type: 'startAgain'; call: number; keepSetup?: boolean | undefined }
+  /** Nobody waits for the answer to this query any more. It ends with the error `canceled`, unless it is answered first. */
+  | { type: 'cancel'; query: number }
   /** A frame was missed: send a full one. */
   | { type: 'resync' }
   | { type: 'pong' }
@@ -93,6 +95,7 @@ export type LinkError = {
     | 'storage-failed'
     | 'not-loaded'
     | 'hidden'
+    | 'canceled'
     | 'branch-refused'
     | 'plan-refused'
     | 'gesture-undone'
@@ -136,6 +139,8 @@ export type FromWorker =
   | Welcome
   | { type: 'frame'; frame: Frame }
   | ReplyMessage
+  /** A query has run for a while. `fraction` is null if it cannot tell how far it is. */
+  | { type: 'progress'; query: number; fraction: number | null }
   | ({ type: 'crashed' } & Crash)
   /** A large datacenter is being opened; the worker sends nothing until that is done. */
   | { type: 'busy' }

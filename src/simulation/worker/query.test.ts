@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { EngineParts } from './environment.ts';
+import { inSlices } from './query.ts';
 import { createHandClock, settled } from './testing/hand-clock.ts';
 import { createRunningLab } from './testing/lab.ts';
 import { parts } from './testing/parts.ts';
@@ -15,7 +16,7 @@ const slowLab = async () => {
       if (step.done) return step.value;
       seen.slices += 1;
       clock.spend(10);
-      yield;
+      yield seen.slices / 1_000;
     }
   };
   const { console } = await createRunningLab({ clock, parts: { answer } });
@@ -39,6 +40,31 @@ describe('a long query', () => {
     }
     expect(replies()).toMatchObject([{ reply: { value: { diagnosis: { machines: [] }, plan: { at: 0 } } } }]);
     expect(console.frames().at(-1)!.at).toBeGreaterThan(100);
+  });
+
+  it('when it is canceled, then no further slice runs, and a later equal query is answered', async () => {
+    const { console, seen, replies, turn } = await slowLab();
+    await console.query('recoveryPlan', {});
+    console.say({ type: 'cancel', query: console.lastCall() });
+    await settled();
+    const before = seen.slices;
+    await turn();
+    expect([seen.slices - before, replies()]).toMatchObject([0, [{ reply: { error: 'canceled' } }]]);
+    await console.query('recoveryPlan', {});
+    for (let i = 0; i < 1_000 && replies().length < 2; i += 1) await turn();
+    expect(replies()[1]).toMatchObject({ reply: { ok: true } });
+  });
+
+  it('given two seconds of work, then it reports how far it is from the first second on', async () => {
+    const clock = createHandClock();
+    function* work() {
+      for (let done = 1; done <= 20; done += 1) yield (clock.spend(100), done / 20);
+    }
+    const reports: (number | null)[] = [];
+    const done = inSlices(clock, work(), { isCanceled: () => false, onProgress: (it) => reports.push(it) });
+    for (let i = 0; i < 21; i += 1) await (clock.turn(0), settled());
+    await done;
+    expect(reports).toEqual([0.5, 0.65, 0.8, 0.95]);
   });
 
   it('given the same query five times at once, then the last four share one later answer', async () => {

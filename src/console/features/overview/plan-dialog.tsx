@@ -21,6 +21,7 @@ import { Dialog } from '../../ui/layout/dialog.tsx';
 import { focusSentence } from './overview-band.tsx';
 import { isRecovery } from '../../view-models/problems/ways.ts';
 import { attackNoteIn } from '../../view-models/disaster/current.ts';
+import { QueryProgress } from '../../components/long-work.tsx';
 
 export function PlanDialog({ onClose }: { onClose: () => void }) {
   const planned = useDatacenter((state) => state.planned);
@@ -70,6 +71,7 @@ export function PlanDialog({ onClose }: { onClose: () => void }) {
     >
       {isRunning && <InProgress steps={planned} />}
       {!isRunning && !plan && <p className="ui-muted">{error?.detail ?? TRYING}</p>}
+      {!isRunning && !plan && <QueryProgress />}
       {plan && (
         <div aria-busy={isOutdated}>
           <ol className="overview-plan">

@@ -35,6 +35,7 @@ const redactMessage: Redactor['message'] = (message, to, asked) => {
     case 'crashed':
       return { ...message, message: CRASH, reproduction: null };
     case 'welcome':
+    case 'progress':
     case 'busy':
     case 'ping':
       return message;

@@ -35,7 +35,13 @@ export type Link = {
     args: Args<N>,
     idempotencyKey?: string | null,
   ) => Promise<Reply<N> | LinkError>;
-  ask: <N extends QueryName>(name: N, args: QueryArgs<N>, view?: View) => Result<Answer<N>>;
+  /** The worker stops working on the answer once `signal` aborts. */
+  ask: <N extends QueryName>(
+    name: N,
+    args: QueryArgs<N>,
+    view?: View,
+    signal?: AbortSignal,
+  ) => Result<Answer<N>>;
   transport: (command: PlaybackCommand) => Result<PlaybackReply>;
   timeline: <N extends TimelineRequestName>(name: N, args: TimelineArgs<N>) => Result<TimelineValue<N>>;
   /** `past` is the saved history of the datacenter. */
@@ -60,6 +66,8 @@ export type LinkOptions = {
   openCarried?: (open: Link['open']) => Promise<boolean>;
   /** Called just before the reply to any request but a query is delivered. */
   acted?: () => void;
+  /** Called while a query takes long, and without a fraction when it has ended. Null: the query cannot tell. */
+  progressed?: (name: QueryName, fraction?: number | null) => void;
 };
 
 const GONE: LinkError = {
@@ -71,7 +79,10 @@ const GONE: LinkError = {
 /** After this time, a worker or a first datacenter that did not load is requested again. */
 const RETRY_MS = 3_000;
 
-export const connectLink = ({ openFirst, openCarried, acted }: LinkOptions, page: LinkEnvironment): Link => {
+export const connectLink = (options: LinkOptions, page: LinkEnvironment): Link => {
+  const { openFirst, openCarried, acted, progressed } = options;
+  /** The queries without a reply, by call number. `isLong`: the worker has reported progress. */
+  const asked = new Map<number, { name: QueryName; isLong: boolean }>();
   const frameListeners = new Set<(frame: Frame) => void>();
   const statusListeners = new Set<(status: LinkStatus) => void>();
   let status: LinkStatus = { kind: 'connecting' };
@@ -180,6 +191,10 @@ export const connectLink = ({ openFirst, openCarried, acted }: LinkOptions, page
       case 'reply':
         if (from.to !== 'query') acted?.();
         return calls.settle(from);
+      case 'progress': {
+        const query = asked.get(from.query);
+        return query && progressed?.(Object.assign(query, { isLong: true }).name, from.fraction);
+      }
       case 'crashed':
         return setStatus({ ...from, kind: 'crashed' });
       case 'ping':
@@ -248,11 +263,25 @@ export const connectLink = ({ openFirst, openCarried, acted }: LinkOptions, page
         (call) => ({ type: 'command', call, name, args, idempotencyKey }) as CommandMessage,
       );
     },
-    ask: async <N extends QueryName>(name: N, args: QueryArgs<N>, view: View = LIVE) => {
+    ask: async <N extends QueryName>(
+      name: N,
+      args: QueryArgs<N>,
+      view: View = LIVE,
+      signal?: AbortSignal,
+    ) => {
       await settled();
-      const reply = await calls.make<{ ok: true; value: Answer<N> }>(
-        (call) => ({ type: 'query', call, name, args, view }) as QueryMessage,
-      );
+      let query = 0;
+      const cancel = () => post({ type: 'cancel', query });
+      const replied = calls.make<{ ok: true; value: Answer<N> }>((call) => {
+        asked.set((query = call), { name, isLong: false });
+        return { type: 'query', call, name, args, view } as QueryMessage;
+      });
+      if (signal?.aborted) cancel();
+      signal?.addEventListener('abort', cancel);
+      const reply = await replied;
+      signal?.removeEventListener('abort', cancel);
+      if (asked.get(query)!.isLong) progressed?.(name);
+      asked.delete(query);
       if (reply.ok && name === 'saved') readState(reply.value as Answer<'saved'>);
       return reply;
     },

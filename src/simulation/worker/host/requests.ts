@@ -10,7 +10,7 @@ import type {
 } from '../../protocol/messages.ts';
 import { currentOf, FIRST_TREE } from '../../replay/timeline/tree.ts';
 import type { Port } from '../environment.ts';
-import { answerQuery } from '../query.ts';
+import { answerQuery, type QueryWatch } from '../query.ts';
 import type { Result } from '../time-travel/context.ts';
 import type { Travel } from '../time-travel/travel.ts';
 import type { HostContext } from './context.ts';
@@ -107,7 +107,12 @@ export const withTravel = async <T>(
   return act(host.travel);
 };
 
-export const handleQuery = async (host: HostContext, port: Port, message: QueryMessage) => {
+export const handleQuery = async (
+  host: HostContext,
+  port: Port,
+  message: QueryMessage,
+  watch: QueryWatch,
+) => {
   const { session, playback, inTurn } = host;
   const no = await notReady(host);
   if (no) return no;
@@ -123,8 +128,10 @@ export const handleQuery = async (host: HostContext, port: Port, message: QueryM
     message.name === 'chronicle' ||
     message.name === 'repairedState' ||
     message.name === 'jobAction'
-    ? withTravel(host, (travel) => travel.query(port, message))
-    : inTurn(message, () => answerQuery(host, session.current(), playback.transport(), message));
+    ? withTravel(host, (travel) => travel.query(port, message, watch))
+    : inTurn(message, watch, (all) =>
+        answerQuery(host, session.current(), playback.transport(), message, all),
+      );
 };
 
 export const handleOpen = async (

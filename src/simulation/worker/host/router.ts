@@ -5,6 +5,8 @@ import type { HostContext } from './context.ts';
 import { WRONG_VERSION_WELCOME } from './greeting.ts';
 import { handleCommand, handleOpen, handlePlayback, handleQuery, withTravel } from './requests.ts';
 import { pokeFeeds } from './simulation.ts';
+import { cachedIn } from '../../../lib/cached-in.ts';
+import { type QueryWatch } from '../query.ts';
 
 type RequestMessage = Extract<ToWorker, { call: unknown }>;
 
@@ -15,8 +17,18 @@ type RequestMessage = Extract<ToWorker, { call: unknown }>;
 const send = ({ session }: HostContext, port: Port, answer: FromWorker) =>
   session.rewinding()?.then(() => port.postMessage(answer)) ?? port.postMessage(answer);
 
+/** The queries of each window that have no reply yet, and that it still waits for. */
+const awaited = new WeakMap<Port, Set<number>>();
+const awaitedBy = (port: Port) => cachedIn(awaited, port, () => new Set());
+
+const watchOf = (port: Port, query: number): QueryWatch => ({
+  isCanceled: () => !awaitedBy(port).has(query),
+  onProgress: (fraction) => port.postMessage({ type: 'progress', query, fraction }),
+});
+
 /** Answers a request. It waits for crash recovery or for a frame that is held back, so that no reply overtakes them. */
 const routeRequest = async (host: HostContext, port: Port, message: RequestMessage): Promise<void> => {
+  if (message.type === 'query') awaitedBy(port).add(message.call);
   const held = host.session.rewinding() ?? host.gate.heldFrame();
   if (held) await held;
   const head = { type: 'reply', call: message.call } as const;
@@ -24,8 +36,11 @@ const routeRequest = async (host: HostContext, port: Port, message: RequestMessa
   switch (message.type) {
     case 'command':
       return reply({ ...head, to: 'command', reply: await handleCommand(host, message) });
-    case 'query':
-      return reply({ ...head, to: 'query', reply: await handleQuery(host, port, message) });
+    case 'query': {
+      const found = await handleQuery(host, port, message, watchOf(port, message.call));
+      awaitedBy(port).delete(message.call);
+      return reply({ ...head, to: 'query', reply: found });
+    }
     case 'timeline': {
       const done = await withTravel(host, (travel) => travel.order(port, message));
       return reply({ ...head, to: 'timeline', reply: done });
@@ -53,9 +68,12 @@ export const route = async (host: HostContext, port: Port, message: ToWorker): P
     }
     case 'visibility':
       return windows.look(port, message.isVisible);
+    case 'cancel':
+      return void awaitedBy(port).delete(message.query);
     case 'pong':
       return;
     case 'bye':
+      awaited.delete(port);
       return windows.bye(port);
   }
 };

@@ -40,6 +40,7 @@ export const openWindow = (host: Host, lock: string | null = null) => {
     got,
     say,
     ask,
+    lastCall: () => call,
     freeze: () => {
       frozen = true;
     },

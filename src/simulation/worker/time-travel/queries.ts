@@ -13,7 +13,7 @@ import { positionOf, type Cursor, type BranchHistory } from '../../replay/timeli
 import { save, workSum } from '../../replay/timeline/saved.ts';
 import { outageIntervalsIn, intervalsWithin, type Outages } from '../../replay/timeline/outage-intervals.ts';
 import { branchInfo, currentOf, FIRST_TREE, isAt, type Tree } from '../../replay/timeline/tree.ts';
-import { answerQuery, inSlices } from '../query.ts';
+import { answerQuery, inSlices, type QueryWatch } from '../query.ts';
 import { unwrapResult } from './context.ts';
 import type { RequestContext } from './requests.ts';
 import { branchHistoryOf, positionIn, presentOf, seek } from './seek.ts';
@@ -195,6 +195,7 @@ const jobAction = async (
 export const answerInView = async (
   requestContext: RequestContext,
   message: QueryMessage,
+  watch: QueryWatch,
 ): Promise<Answer<QueryName>> => {
   const { view } = message;
   switch (message.name) {
@@ -226,6 +227,7 @@ export const answerInView = async (
           await sessionStateAt(requestContext, view),
           playback.transport(),
           message,
+          watch,
         ),
       );
     }

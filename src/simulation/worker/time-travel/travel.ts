@@ -8,6 +8,7 @@ import { answerInView } from './queries.ts';
 import { Scripts } from './scripts.ts';
 import { saveSnapshot, presentOf } from './seek.ts';
 import { Visits } from './visits.ts';
+import { type QueryWatch } from '../query.ts';
 
 export type Travel = ReturnType<typeof createTravel>;
 
@@ -36,8 +37,8 @@ export const createTravel = (context: TimeTravelContext) => {
       changing = done;
       return done;
     },
-    query: (port: Port, message: QueryMessage) =>
-      resultOrError(() => answerInView({ ...context, visits, scripts, port }, message)),
+    query: (port: Port, message: QueryMessage, watch: QueryWatch) =>
+      resultOrError(() => answerInView({ ...context, visits, scripts, port }, message, watch)),
     isInPast: (port: Port) => visits.of(port) !== undefined,
     poke: () => visits.feeds().forEach((feed) => feed.poke()),
     inspect: () => visits.inspect(),

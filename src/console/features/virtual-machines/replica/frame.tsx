@@ -10,6 +10,7 @@ import { useNameOf } from '../../../store/hooks.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
 import { ActionDialog } from '../../../components/action-dialog.tsx';
 import { CopyThreats } from '../../../api-hooks/copy-threats.tsx';
+import { ActionProgress } from '../../../components/long-work.tsx';
 
 export type ReplicaDialogProps = { vms: readonly VmId[]; onClose: () => void };
 
@@ -53,6 +54,7 @@ export function Frame({ orders, isDangerous, children, ...dialog }: FrameProps) 
       {orders.map(({ name, args }, i) => (
         <CopyThreats key={i} action={{ name, fields: args }} />
       ))}
+      <ActionProgress />
       <ViewScript orders={() => (orders.length > 0 ? orders : null)} />
     </ActionDialog>
   );

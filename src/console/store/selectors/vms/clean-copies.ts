@@ -13,4 +13,4 @@ const onStores = recordsWhere('vms', ({ fromStore }) => Boolean(fromStore?.host)
  * store.
  */
 export const needsCleanCopy = (state: DatacenterState): boolean =>
-  wasEncrypted(state) || onStores(state).length > 0;
+  !state.isRedacted && (wasEncrypted(state) || onStores(state).length > 0);

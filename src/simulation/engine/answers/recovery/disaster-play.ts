@@ -124,7 +124,7 @@ export function* recoverFromDisaster(
   schedule = disasterScheduleIn(play.world),
 ): Sliced<void> {
   const { world } = play;
-  const from = world.now;
+  const [from, downAtFirst] = [world.now, play.down.size];
   const administrator = new Administrator(play, schedule);
   for (let seenNextEventId = 0; ;) {
     if (world.nextFact !== seenNextEventId || world.now >= administrator.looksAt) {
@@ -135,7 +135,8 @@ export function* recoverFromDisaster(
     const endsAt = looksAt < Infinity ? Math.max(looksAt, play.endsAt) : play.endsAt;
     if (world.now >= endsAt) return;
     const due = world.nextFact === seenNextEventId ? play.nextAt() : world.now;
-    yield play.runUntil(Math.min(nextPollAt(play, from, due), looksAt, endsAt));
+    play.runUntil(Math.min(nextPollAt(play, from, due), looksAt, endsAt));
+    yield 1 - play.down.size / Math.max(1, downAtFirst, play.down.size);
   }
 }
 

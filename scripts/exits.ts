@@ -19,6 +19,7 @@ const WITHOUT_DATACENTER: Partial<Record<string, string>> = {
 /** Files that use one of the names below for something else. */
 const HARMLESS: Partial<Record<string, string[]>> = {
   'src/app/one-file/loader/scripts.ts': ['createObjectURL'],
+  'src/console/api-hooks/use-current.ts': ['setData'],
   'src/console/ui/input/dragging.ts': ['setData'],
 };
 

@@ -1,6 +1,6 @@
 /** The table of Continuity against the verdict of Risks, its growth with the company, and the drills made from it. */
 import { runToCompletion } from '../src/lib/slices.ts';
-import { continuityOf } from '../src/plan/continuity/worker/table.ts';
+import { riskTableOf } from '../src/plan/risks/worker/table/table.ts';
 import { savedAtStart } from '../src/plan/risks/worker/job.ts';
 import { analyze } from '../src/plan/risks/worker/testing/analyze.ts';
 import type { Scenario } from '../src/simulation/domain/scenario.ts';
@@ -65,7 +65,7 @@ const warmMs = (work: () => unknown): number => {
 };
 
 const tableMs = (setup: Scenario, withoutPurchases = true) =>
-  warmMs(() => runToCompletion(continuityOf({ setup, withoutPurchases })));
+  warmMs(() => runToCompletion(riskTableOf({ setup, withoutPurchases })));
 
 /**
  * From the click on Practice it to the drill, from Finish to the debrief of an attempt without the failovers, and from

@@ -11,7 +11,7 @@ const LIMITS = { words: 200, wordsWithQuestions: 230, controls: 20 };
 export const countIn = (main: Element) => {
   const isShown = (one: Element): boolean =>
     one.checkVisibility({ checkVisibilityCSS: true }) && one.closest('.ui-visually-hidden') === null;
-  const lists = ':is(.cost-target, .break-target select)';
+  const lists = ':is(.target-select, .break-target select)';
   const hidden = [...main.querySelectorAll<HTMLElement>(`.ui-visually-hidden, .ui-grid, ${lists}`)];
   for (const one of hidden) one.style.display = 'none';
   // The text of a closed list would include the choices that it hides.
@@ -31,7 +31,7 @@ export const countIn = (main: Element) => {
           one.closest<HTMLElement>(
             one.matches('.design-result')
               ? 'tbody'
-              : '.map-marked, .wiring, .cost-presets, .cost-question, [role=radiogroup], .break-faults [role=tablist], .orders-many, .draft-stepper',
+              : '.map-marked, .wiring, .target-presets, .cost-question, [role=radiogroup], .break-faults [role=tablist], .orders-many, .draft-stepper',
           ) ?? one,
       ),
   );

@@ -121,8 +121,8 @@ export const LAYERS: Record<string, Layer> = {
     paths: ['plan/cost/worker', 'plan/inventory-facts/worker'],
     imports: ['pool', 'risks', 'what-if', 'years', 'inventory', 'setup', 'scenario', 'engine', 'domain'],
   },
-  continuity: {
-    paths: ['plan/continuity/worker'],
+  table: {
+    paths: ['plan/risks/worker/table'],
     imports: ['pool', 'cost', 'risks', 'what-if', ...PLAYING],
   },
   assessment: {
@@ -178,7 +178,7 @@ export const LAYERS: Record<string, Layer> = {
       'years',
       'risks',
       'cost',
-      'continuity',
+      'table',
       'assessment',
       'inventory',
       'story',
@@ -215,7 +215,7 @@ export const LAYERS: Record<string, Layer> = {
       'years',
       'risks',
       'cost',
-      'continuity',
+      'table',
       'setup',
       'inventory',
       'story',

@@ -12,8 +12,8 @@ import { resultsIn, SCORING } from '../learn/model/result.ts';
 import { openResult, resultsDesk } from '../learn/pages/trainer/results-desk.ts';
 import { Results } from '../learn/pages/trainer/results.tsx';
 import { writeHandIn } from '../learn/trainer/hand-in.ts';
-import { PlanPaper } from '../plan/continuity/views/paper/plan-paper.tsx';
-import { tableOf } from '../plan/continuity/worker/testing/tables.ts';
+import { PlanPaper } from '../plan/runbook/views/paper/plan-paper.tsx';
+import { tableOf } from '../plan/risks/worker/table/testing/tables.ts';
 import type { TakenAction } from '../simulation/domain/exercise/attempt.ts';
 import { productDatacenter } from '../testing/datacenters/product-datacenters.ts';
 

@@ -1,5 +1,5 @@
 /** Makes every export from a datacenter whose names or amounts are all markers, and looks into it. */
-import type { OwnRunbook } from '../simulation/domain/runbook/runbook.ts';
+import type { OwnRunbook } from '../simulation/domain/failures/runbook.ts';
 import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { strFromU8, unzipSync } from 'fflate';
 import { readFileSync } from 'node:fs';

@@ -62,7 +62,7 @@ diagnose prints why virtual machines are down at the end of a run, and the recov
 years FILE [--years 1000] [--workers N] prints availability and cost per service over years of ordinary failures.
 import FILE… [--out FILE] [--table N.KEY=VALUE] [--answer KEY=VALUE] turns inventory files into a datacenter file.
 weak-points FILE [--singles] [--workers N] prints which failures a datacenter does not survive, and what would help.
-continuity FILE prints how long each service is down after a failed host, a destroyed array, a fire and ransomware, and what to buy first.
+continuity FILE prints how long each service is down in six failures, from a failed host to ransomware, and the smallest fix of each.
 recommend FILE… [--targets basic|standard|critical] [--keep storage,platform|nothing] [--answer KEY=VALUE] [--workers N] prints the cheapest design that meets the targets, for a datacenter or for inventory files.
 shell FILE [--command TEXT] [--on NODE] [--anyway] runs PowerShell commands on a datacenter, or a script from standard input.
 story FILE plays a story and checks it; --seed and --set change its datacenter.

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { cellsIn } from '../plan/continuity/model/judge.ts';
-import { tableOf } from '../plan/continuity/worker/testing/tables.ts';
+import { cellsIn } from '../plan/risks/model/table/columns.ts';
+import { tableOf } from '../plan/risks/worker/table/testing/tables.ts';
 import type { Scenario } from '../simulation/domain/scenario.ts';
 import { toFile } from '../simulation/scenario/to-file.ts';
 import { productDatacenter } from '../testing/datacenters/product-datacenters.ts';

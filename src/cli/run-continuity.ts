@@ -1,16 +1,15 @@
-/** The command `continuity`: each service against four failures, and what to buy first. */
-import { runToCompletion } from '../lib/slices.ts';
-import { attackNoteOf, hasAttackTime } from '../plan/continuity/model/attack.ts';
+/** The command `continuity`: each service against the six failures, and the smallest fix of each. It prints a failure as soon as that is played. */
+import { attackNoteOf, hasAttackTime } from '../plan/risks/model/table/attack.ts';
 import { attackRangeOf } from '../simulation/domain/backup/recovery-times.ts';
-import { emptyStateOf } from '../plan/continuity/model/empty.ts';
-import { headlineOf } from '../plan/continuity/model/headline.ts';
-import { cellsIn, columnsIn, playsIn } from '../plan/continuity/model/judge.ts';
-import { factsOf } from '../plan/continuity/model/worst-fact.ts';
-import { isMiss, type ServiceRow } from '../simulation/domain/runbook/judge.ts';
-import { adviceTitle, purchaseText } from '../plan/continuity/model/purchase-text.ts';
-import type { Cell, Continuity } from '../plan/continuity/model/table.ts';
-import { allowedText, cellText, columnTitle } from '../plan/continuity/model/text.ts';
-import { continuityOf } from '../plan/continuity/worker/table.ts';
+import { emptyStateOf } from '../plan/risks/model/table/empty.ts';
+import { headlineOf } from '../plan/risks/model/table/headline.ts';
+import { cellsIn, columnsIn, playsIn } from '../plan/risks/model/table/columns.ts';
+import { factsOf } from '../plan/risks/model/table/worst-fact.ts';
+import { isMiss } from '../simulation/domain/failures/judge.ts';
+import { purchaseText } from '../plan/risks/model/table/purchase-text.ts';
+import type { RiskTable } from '../plan/risks/model/table/table.ts';
+import { allowedText, resultText } from '../plan/risks/model/table/text.ts';
+import { riskTableOf } from '../plan/risks/worker/table/table.ts';
 import type { Scenario } from '../simulation/domain/scenario.ts';
 import { setupOf } from '../simulation/replay/setup/setup-of.ts';
 import type { RunArguments } from './arguments.ts';
@@ -18,6 +17,8 @@ import { BadInput, NO_ANSWER, UNDETERMINED, type CliEnvironment } from './input.
 import { readRunInput } from './lab.ts';
 import { caseStartOf } from './resume.ts';
 import { tableLines } from './run-years.ts';
+import type { Cell, Column } from '../simulation/domain/failures/outcome.ts';
+import { FAILURE_LABELS, strikeTitle } from '../simulation/domain/failures/strike.ts';
 
 const setupIn = (args: RunArguments, environment: CliEnvironment): Scenario => {
   const { scenario, past } = readRunInput(args, environment);
@@ -27,20 +28,21 @@ const setupIn = (args: RunArguments, environment: CliEnvironment): Scenario => {
   return setupOf(engine.world, scenario);
 };
 
-const inOneLine = ({ time, loss }: { time: string; loss: string | null }): string =>
-  loss ? `${time}, ${loss}` : time;
+const columnLines = ({ failure, cells }: Column): string[] => [
+  ...tableLines([
+    [FAILURE_LABELS[failure], 'Time until back', 'Allowed', 'Worst case'],
+    ...cells.map((cell) => [
+      cell.service,
+      (isMiss(cell) ? '! ' : '') + resultText(cell),
+      Object.values(allowedText(cell.allowed)).filter(Boolean).join(', '),
+      cell.downtimeMs === 0 ? '' : strikeTitle(cell.strike),
+    ]),
+  ]),
+  '',
+];
 
-const markedText = (cell: Cell, row: ServiceRow): string =>
-  (isMiss(cell) ? '! ' : '') + inOneLine(cellText(cell, row));
-
-const textLines = (table: Continuity): string[] => {
+const closingLines = (table: RiskTable): string[] => {
   const { headline, cause } = headlineOf(table)!;
-  const columns = columnsIn(table);
-  const rows = table.services.map((row, i) => [
-    row.name,
-    inOneLine(allowedText(row)),
-    ...columns.map(({ cells }) => markedText(cells[i], row)),
-  ]);
   const purchases = table.purchases.map((purchase, i) => {
     const { heading, effect, gain, drawbacks } = purchaseText(purchase, table);
     return [`${i + 1}. ${heading}. ${effect} ${gain}.`, ...drawbacks].join(' ');
@@ -48,11 +50,9 @@ const textLines = (table: Continuity): string[] => {
   return [
     headline,
     cause,
-    '',
-    ...tableLines([['Time until back', 'Allowed', ...columns.map(columnTitle)], ...rows]),
     ...[attackNoteOf(table, cause) ?? []].flat(),
     '',
-    ...(purchases.length > 0 ? [`${adviceTitle(table)}:`, ...purchases, ''] : []),
+    ...(purchases.length > 0 ? ['The smallest fixes, each on its own:', ...purchases, ''] : []),
     'Assumptions:',
     ...table.assumptions.map(({ label, value }) => `${label} ${value}.`),
     '',
@@ -74,9 +74,9 @@ const cellJson = (cell: Cell) => {
   };
 };
 
-const jsonLines = (table: Continuity): string[] =>
-  [
-    ...cellsIn(table).map((cell) => ({ kind: 'cell', ...cellJson(cell) })),
+const closingJson = (table: RiskTable): object[] => {
+  const { headline, cause } = headlineOf(table)!;
+  return [
     ...table.purchases.map(({ kind: purchase, title, price, changes }) => ({
       kind: 'purchase',
       purchase,
@@ -87,26 +87,44 @@ const jsonLines = (table: Continuity): string[] =>
     })),
     {
       kind: 'summary',
-      ...headlineOf(table),
+      headline,
+      cause,
       missed: cellsIn(table)
         .filter(isMiss)
         .map(({ service, failure }) => ({ service, failure })),
       withoutCopy: [...new Set(playsIn(table).flatMap(({ withoutCopy }) => withoutCopy))],
     },
-  ].map((line) => JSON.stringify(line));
+  ];
+};
 
-export const exitCodeOf = (table: Continuity): number => {
+const asJson = (lines: readonly object[]): string[] => lines.map((line) => JSON.stringify(line));
+
+const JSON_FORMAT = {
+  column: ({ cells }: Column) => asJson(cells.map((cell) => ({ kind: 'cell', ...cellJson(cell) }))),
+  closing: (table: RiskTable) => asJson(closingJson(table)),
+};
+
+export const exitCodeOf = (table: RiskTable): number => {
   const facts = factsOf(table);
   return facts.some((fact) => fact !== 'unknown') ? 1 : facts.length > 0 ? UNDETERMINED : 0;
 };
 
 const run = (args: RunArguments, environment: CliEnvironment): number => {
-  const table = runToCompletion(continuityOf({ setup: setupIn(args, environment) }));
-  const lacking = emptyStateOf(table);
-  if (lacking?.kind === 'services') throw new BadInput(`${args.file} has no services. ${lacking.sentence}`);
-  if (lacking) environment.err(lacking.sentence);
-  for (const line of (args.format === 'text' ? textLines : jsonLines)(table)) environment.out(line);
-  return exitCodeOf(table);
+  const format = args.format === 'text' ? { column: columnLines, closing: closingLines } : JSON_FORMAT;
+  const work = riskTableOf({ setup: setupIn(args, environment) });
+  for (let printed = 0; ;) {
+    const { value: table, done } = work.next();
+    if (!table) continue;
+    const lacking = emptyStateOf(table);
+    if (lacking?.kind === 'services') throw new BadInput(`${args.file} has no services. ${lacking.sentence}`);
+    const columns = columnsIn(table).slice(printed);
+    printed += columns.length;
+    for (const line of columns.flatMap(format.column)) environment.out(line);
+    if (!done) continue;
+    if (lacking) environment.err(lacking.sentence);
+    for (const line of format.closing(table)) environment.out(line);
+    return exitCodeOf(table);
+  }
 };
 
 /** Returns the exit code. */

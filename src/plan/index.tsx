@@ -19,7 +19,7 @@ export const planDialogs: DialogRows<PlanDialog> = {
 export const plan: Slots<PlanDialog> = {
   views: {
     'weak-points': lazyComponent(async () => (await import('./risks/risks.tsx')).Risks),
-    continuity: lazyComponent(async () => (await import('./continuity/continuity.tsx')).Continuity),
+    continuity: lazyComponent(async () => (await import('./runbook/runbook.tsx')).Runbook),
     cost: lazyComponent(async () => (await import('./cost/cost.tsx')).Cost),
     assessment: lazyComponent(async () => (await import('./assessment/assessment.tsx')).Assessment),
   },
@@ -27,7 +27,7 @@ export const plan: Slots<PlanDialog> = {
   reportSections: {
     risks: lazyComponent(async () => (await import('./risks/risks.tsx')).RisksInReport),
     cost: lazyComponent(async () => (await import('./cost/decision.tsx')).DecisionView),
-    continuity: lazyComponent(async () => (await import('./continuity/in-report.tsx')).ContinuityInReport),
+    continuity: lazyComponent(async () => (await import('./runbook/in-report.tsx')).ContinuityInReport),
   },
   Background: lazyComponent(async () => (await import('./import/lost-import.ts')).LostImport),
   readContent: async (content) => (await import('./import/incoming.tsx')).readInventory(content),

@@ -1,5 +1,5 @@
 /** Loads or writes a story, and plays it. Errors have a message for the presenter. */
-import type { PlayedContinuity } from '../plan/continuity/model/to-present.ts';
+import type { PlayedTable } from '../plan/risks/model/table/to-present.ts';
 import type { DecisionToPresent } from '../plan/cost/model/to-present.ts';
 import type { PlayedStory, PresenterMoney } from '../simulation/domain/replay/story.ts';
 import type { Scenario } from '../simulation/domain/scenario.ts';
@@ -146,18 +146,17 @@ const ofDecision = async (request: DecisionToPresent, watch?: StoryWatch): Promi
   return inOneFile(decisionStory(outline, open, proposal));
 };
 
-const ofContinuity = async ({ table, setup }: PlayedContinuity, watch?: StoryWatch): Promise<StoryFiles> => {
-  const [{ worstDisasterOf }, { askContinuity }] = await Promise.all([
-    import('../plan/continuity/model/headline.ts'),
-    import('../plan/continuity/worker/client.ts'),
+const ofContinuity = async ({ table, setup }: PlayedTable, watch?: StoryWatch): Promise<StoryFiles> => {
+  const [{ worstDisasterOf }, { askTable }] = await Promise.all([
+    import('../plan/risks/model/table/rows.ts'),
+    import('../plan/risks/worker/table/client.ts'),
   ]);
-  const [strike, until] = [worstDisasterOf(table), { signal: watch?.signal }];
-  if (!strike) throw new Error('A talk about continuity needs services. Add them under File, Setup.');
+  const [worst, until] = [worstDisasterOf(table), { signal: watch?.signal }];
+  if (!worst) throw new Error('A talk about continuity needs services. Add them under File, Setup.');
+  const { strike, purchase } = worst;
   watch?.onProgress({ fraction: 0.1, text: 'Rehearsing the disaster…' });
   const [today, bought = null] = await Promise.all(
-    [setup, ...table.purchases.slice(0, 1).map((it) => it.setup)].map((it) =>
-      askContinuity('fileOf', [it, strike], until),
-    ),
+    [setup, ...(purchase ? [purchase.setup] : [])].map((it) => askTable('fileOf', [it, strike], until)),
   );
   watch?.onProgress({ fraction: 0.7, text: 'Writing the talk…' });
   return inOneFile(await askStory('continuityStory', [table, strike, today, bought], until));

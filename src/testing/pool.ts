@@ -8,7 +8,7 @@ import { provideSharedPool } from '../lib/workers/shared-pool.ts';
  * Frames refer to live records of an engine, so they are cloned like a worker's messages. Other results may hold a `Blob` of
  * happy-dom, which cannot be cloned.
  */
-const WITH_FRAMES = ['whatIf', 'watch', 'watchContinuity'];
+const WITH_FRAMES = ['whatIf', 'watch', 'watchTable'];
 
 export const inThisThread =
   (subjects: Subjects): StartWorker =>

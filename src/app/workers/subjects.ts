@@ -10,9 +10,8 @@ export const SUBJECTS: Subjects = {
   risks: async () => (await import('../../plan/risks/worker/tasks.ts')).createRiskTasks(),
   watch: async () => (await import('../../plan/risks/worker/watch/tasks.ts')).createWatchTasks(),
   cost: async () => (await import('../../plan/cost/worker/tasks.ts')).costTasks,
-  continuity: async () => (await import('../../plan/continuity/worker/tasks.ts')).continuityTasks,
-  watchContinuity: async () =>
-    (await import('../../plan/continuity/worker/watch/tasks.ts')).createWatchTasks(),
+  table: async () => (await import('../../plan/risks/worker/table/tasks.ts')).tableTasks,
+  watchTable: async () => (await import('../../plan/risks/worker/table/watch/tasks.ts')).createWatchTasks(),
   averages: async () => (await import('../../plan/cost/worker/averages/tasks.ts')).averageTasks,
   facts: async () => (await import('../../plan/inventory-facts/worker/tasks.ts')).factTasks,
   years: async () => (await import('../../plan/years/worker/tasks.ts')).createYearTasks(),

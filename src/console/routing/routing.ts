@@ -13,7 +13,7 @@ export const VIEW_BAR = [...ENTRIES]
 const TABS = new Map(
   [...ENTRIES].map(([entry, views]) => [
     entry,
-    views.map(({ name, title }) => ({ name, title, href: `#/${name}` })),
+    views.flatMap(({ name, title, hasNoTab }) => (hasNoTab ? [] : { name, title, href: `#/${name}` })),
   ]),
 );
 

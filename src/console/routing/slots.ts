@@ -22,7 +22,7 @@ import type { HelpItem } from '../features/commands/search/help.ts';
 import type { GlossaryProps } from '../features/glossary/glossary-dialog.tsx';
 import type { SetupStart } from '../features/setup/editor.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
-import type { Strike } from '../../simulation/domain/runbook/strike.ts';
+import type { RunbookStrike } from '../../simulation/domain/failures/strike.ts';
 
 export type WindowTools<Dialog = never> = {
   files: LazyFiles;
@@ -47,7 +47,7 @@ export type ViewCallbacks = {
   /** Makes an agenda for the open datacenter. */
   onAgenda: () => void;
   /** Starts the drill for a failure of Continuity. Left out without Learn. */
-  onPractice?: ((setup: Scenario, strike: Strike) => void) | undefined;
+  onPractice?: ((setup: Scenario, strike: RunbookStrike) => void) | undefined;
   onReport: () => void;
   /** Opens the Report with this section. */
   onPrint: (section: ReportSection) => void;
@@ -87,7 +87,7 @@ export type Slots<Dialog = never> = {
   /** Makes an agenda for the open datacenter. Setup and Continuity lead there. */
   agendaDialog?: Dialog;
   /** Starts the drill for a failure of Continuity. */
-  drillDialog?: (setup: Scenario, strike: Strike) => Dialog;
+  drillDialog?: (setup: Scenario, strike: RunbookStrike) => Dialog;
   /** Further items for the search, which `learnDialog` starts. */
   searchItems?: () => Promise<readonly HelpItem[]>;
   /** Replaces the console's glossary. */

@@ -3,17 +3,17 @@
  * datacenter, and a trainer needs no file to check it.
  */
 import { nightNumber } from '../../simulation/domain/exercise/drill.ts';
-import { strikeTitle, type Strike } from '../../simulation/domain/runbook/strike.ts';
+import { strikeTitle, type RunbookStrike } from '../../simulation/domain/failures/strike.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
 import { disasterFile } from './disaster/disaster.ts';
 import { nightFile } from './on-call/night.ts';
 
-const strikesOf = ({ hosts, arrays, sites = [] }: Scenario): Strike[] => [
+const strikesOf = ({ hosts, arrays, sites = [] }: Scenario): RunbookStrike[] => [
   { failure: 'ransomware', subject: null },
   { failure: 'site', subject: null },
-  ...sites.map(({ name }): Strike => ({ failure: 'site', subject: name })),
-  ...arrays.map(({ name }): Strike => ({ failure: 'array', subject: name })),
-  ...hosts.map(({ name }): Strike => ({ failure: 'host', subject: name })),
+  ...sites.map(({ name }): RunbookStrike => ({ failure: 'site', subject: name })),
+  ...arrays.map(({ name }): RunbookStrike => ({ failure: 'array', subject: name })),
+  ...hosts.map(({ name }): RunbookStrike => ({ failure: 'host', subject: name })),
 ];
 
 /** Returns null if no drill has this title. With `renamed`, returns the same drill in that copy of the datacenter. */

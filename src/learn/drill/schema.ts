@@ -15,7 +15,7 @@ import {
 } from '../../simulation/scenario/schema/fields.ts';
 import { datacenterFile } from '../../simulation/scenario/schema/file-schema.ts';
 import { timedAction, randomFault } from '../../simulation/scenario/schema/action-schema.ts';
-import { FAILURE_KINDS } from '../../simulation/domain/runbook/runbook.ts';
+import { RUNBOOK_FAILURES } from '../../simulation/domain/failures/runbook.ts';
 
 const MAX_ANSWERS = 12;
 const MAX_VARIANTS = 12;
@@ -140,7 +140,7 @@ const seat = z.strictObject({
 });
 
 const disaster = z.strictObject({
-  failure: oneOf(FAILURE_KINDS).meta({
+  failure: oneOf(RUNBOOK_FAILURES).meta({
     description: 'Its kind, which selects your own steps in the runbook',
   }),
   at: duration.meta({ description: 'When it strikes. The downtime of services counts from then' }),

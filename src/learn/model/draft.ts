@@ -1,7 +1,7 @@
 /** The state of a drill that a trainer is authoring in the console. */
 import { formatCount, formatDuration } from '../../lib/format/format.ts';
 import type { Condition } from '../../simulation/domain/replay/condition.ts';
-import type { FailureKind } from '../../simulation/domain/runbook/runbook.ts';
+import type { RunbookFailure } from '../../simulation/domain/failures/runbook.ts';
 import type { Scenario, TimedAction } from '../../simulation/domain/scenario.ts';
 import type { SimMs } from '../../simulation/domain/units.ts';
 import type { DrillVerdict } from '../../simulation/domain/exercise/attempt.ts';
@@ -28,7 +28,7 @@ export type Recording = {
   moves: RecordedMove[];
   repairs: OfferedRepair[];
   /** A disaster before the takeover. `recoveredAt`: when the last job of the solution ends, which can take days. */
-  disaster?: { failure: FailureKind; at: SimMs; recoveredAt: SimMs };
+  disaster?: { failure: RunbookFailure; at: SimMs; recoveredAt: SimMs };
 };
 
 /** The threshold of a limit, stored as `field` in each of its conditions. `reached` is the solution's value. */

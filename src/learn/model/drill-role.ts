@@ -1,10 +1,10 @@
 /** Tells the drills that are generated for a datacenter from all others. */
 import { nightNumber, type Drill } from '../../simulation/domain/exercise/drill.ts';
-import { FAILURE_KINDS } from '../../simulation/domain/runbook/runbook.ts';
+import { RUNBOOK_FAILURES } from '../../simulation/domain/failures/runbook.ts';
 import { DRILLS } from './drills.ts';
 
 /** A night on call, or the disaster of one failure of Continuity. */
-export const DRILL_ROLES = ['night', ...FAILURE_KINDS] as const;
+export const DRILL_ROLES = ['night', ...RUNBOOK_FAILURES] as const;
 export type DrillRole = (typeof DRILL_ROLES)[number];
 
 /** Takes a drill or its file. A disaster that comes with the app is not about the learner's datacenter. */

@@ -9,7 +9,7 @@ import { RESULT_FORMAT, type HAND_IN_FORMAT } from '../../simulation/domain/exer
  * The number of today's scoring rules. Raise it if a change gives an attempt another score: results with a lower number
  * then keep their recorded score instead of failing their check.
  */
-export const SCORING = 2;
+export const SCORING = 3;
 
 export const LONGEST_NAME = 100;
 /** The maximum number of items in an agenda, and so of columns that one file can add to the grid. */

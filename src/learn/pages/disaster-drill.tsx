@@ -5,12 +5,12 @@ import type { DialogTools } from '../../console/routing/slots.ts';
 import { Button } from '../../console/ui/controls/button.tsx';
 import { FormProblem } from '../../console/ui/controls/form-row.tsx';
 import { Dialog } from '../../console/ui/layout/dialog.tsx';
-import type { Strike } from '../../simulation/domain/runbook/strike.ts';
+import type { RunbookStrike } from '../../simulation/domain/failures/strike.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
 import { askTrainer } from '../trainer/client.ts';
 import { beginDrill } from './trainer/begin-drill.ts';
 
-type Props = Pick<DialogTools, 'files' | 'onClose'> & { setup: Scenario; strike: Strike };
+type Props = Pick<DialogTools, 'files' | 'onClose'> & { setup: Scenario; strike: RunbookStrike };
 
 export function DisasterDrill({ setup, strike, files, onClose }: Props) {
   const { exercises } = use(files());

@@ -2,13 +2,13 @@
 import type { ConsoleDialog } from '../../console/routing/console-dialog.ts';
 import { QUESTION_START } from '../../simulation/replay/files/link-start.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
-import type { Strike } from '../../simulation/domain/runbook/strike.ts';
+import type { RunbookStrike } from '../../simulation/domain/failures/strike.ts';
 
 export type LearnDialog =
   /** `asked` is the key of an item to start immediately. `watched` is the story that has just ended. */
   | { kind: 'learn'; asked?: string; watched?: string }
   | { kind: 'on-call' }
-  | { kind: 'disaster-drill'; setup: Scenario; strike: Strike }
+  | { kind: 'disaster-drill'; setup: Scenario; strike: RunbookStrike }
   | { kind: 'agenda'; isForSetup?: true }
   | { kind: 'results' };
 

@@ -1,9 +1,9 @@
 /** Makes the agenda for being on call in a datacenter: its lessons, its disasters, and three nights. */
 import { nightNumber } from '../../simulation/domain/exercise/drill.ts';
 import { AGENDA_FORMAT } from '../../simulation/domain/exercise/formats.ts';
-import { rowsOf } from '../../simulation/domain/runbook/rows.ts';
-import { FAILURE_KINDS } from '../../simulation/domain/runbook/runbook.ts';
-import { FAILURE_TITLES, strikeTitle } from '../../simulation/domain/runbook/strike.ts';
+import { rowsOf } from '../../simulation/domain/failures/rows.ts';
+import { RUNBOOK_FAILURES } from '../../simulation/domain/failures/runbook.ts';
+import { RUNBOOK_TITLES, strikeTitle } from '../../simulation/domain/failures/strike.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
 import { parseScenario } from '../../simulation/scenario/parse.ts';
 import { toFile } from '../../simulation/scenario/to-file.ts';
@@ -69,18 +69,18 @@ export function* agendaFor(setup: Scenario): Generator<AgendaProgress, AgendaDra
   let done = 0;
   const progress = (text: string) => ({
     draft: draft(),
-    fraction: done++ / (FAILURE_KINDS.length + NIGHTS),
+    fraction: done++ / (RUNBOOK_FAILURES.length + NIGHTS),
     text,
   });
   const worstDisaster = worstDisastersOf(setup);
   const hasServices = rowsOf(setup).length > 0;
   if (!hasServices) leftOut.push('Disasters: The datacenter has no service that could go down.');
-  for (const failure of hasServices ? FAILURE_KINDS : []) {
-    yield progress(`Playing “${FAILURE_TITLES[failure]}”…`);
+  for (const failure of hasServices ? RUNBOOK_FAILURES : []) {
+    yield progress(`Playing “${RUNBOOK_TITLES[failure]}”…`);
     const disaster = worstDisaster(failure);
     if (disaster?.ok) items.push(packedItem(disaster.file, datacenter));
     else if (disaster) leftOut.push(`${strikeTitle(disaster.strike)}: ${disaster.reason} ${disaster.next}`);
-    else leftOut.push(`${FAILURE_TITLES[failure]}: This failure hits no running virtual machine.`);
+    else leftOut.push(`${RUNBOOK_TITLES[failure]}: This failure hits no running virtual machine.`);
   }
   const nightOf = nightsOf(setup);
   for (let count = 0; count < NIGHTS; count += 1) {

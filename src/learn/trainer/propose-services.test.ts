@@ -1,6 +1,6 @@
 /** A trainer records the recovery from each disaster of the wholesaler, and the editor checks its services. */
 import { describe, expect, it } from 'vitest';
-import type { Strike } from '../../simulation/domain/runbook/strike.ts';
+import type { RunbookStrike } from '../../simulation/domain/failures/strike.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
 import { HOUR, MINUTE } from '../../simulation/domain/units.ts';
 import { createEngine } from '../../simulation/engine/engine.ts';
@@ -29,8 +29,9 @@ const draftOf = (history: RecordedHistory, takeoverMs: number): RecordedDraft =>
 };
 
 /** The trainer takes the steps of the recovery plan, and does not wait for the last one to end. */
-const recorded = (strike: Strike) => {
-  const { world, failsAt, strikes, steps } = courseOf(WHOLESALER, strike);
+const recorded = (strike: RunbookStrike) => {
+  const { world, failsAt, orders, steps } = courseOf(WHOLESALER, strike);
+  const strikes = orders.find((it) => it.name === 'injectFault')!;
   const actions = [strikes, ...steps] as RecordedHistory['actions'];
   const scenario = scenarioFor(WHOLESALER, strike.failure);
   return {
@@ -39,7 +40,7 @@ const recorded = (strike: Strike) => {
   };
 };
 
-describe.each<Strike>([
+describe.each<RunbookStrike>([
   { failure: 'site', subject: 'Server room' },
   { failure: 'array', subject: WHOLESALER.arrays[0].name },
 ])('given a recorded recovery from the failure $failure', (strike) => {

@@ -5,7 +5,7 @@ import type { JobId } from '../../simulation/domain/ids.ts';
 import type { Recording, Takeover } from '../model/draft.ts';
 import { isForbidden } from '../../simulation/domain/exercise/drill.ts';
 import type { Scenario, TimedAction } from '../../simulation/domain/scenario.ts';
-import type { FailureKind } from '../../simulation/domain/runbook/runbook.ts';
+import type { RunbookFailure } from '../../simulation/domain/failures/runbook.ts';
 import { DAY, MINUTE, type SimMs } from '../../simulation/domain/units.ts';
 import { createEngine, type Engine } from '../../simulation/engine/engine.ts';
 import { eventOf } from '../../simulation/engine/kernel/history.ts';
@@ -45,7 +45,7 @@ const isHeal = (name: string): boolean => name === 'healFault' || name === 'heal
 /** A learner heals by requesting a repair. */
 const isOpenToLearner = (name: string): boolean => isHeal(name) || !isForbidden(name);
 
-const DISASTERS: Partial<Record<Fault['kind'], FailureKind>> = {
+const DISASTERS: Partial<Record<Fault['kind'], RunbookFailure>> = {
   arrayDestroyed: 'array',
   siteDestroyed: 'site',
   datacenterDestroyed: 'site',
@@ -68,7 +68,7 @@ const disasterIn = (hidden: readonly Done[], takeoverMs: SimMs) =>
   hidden
     .filter(({ order }) => order.at <= takeoverMs)
     .flatMap(({ order: { at }, injected }) => injected.map(({ kind }) => ({ at, failure: DISASTERS[kind] })))
-    .find((one): one is { at: SimMs; failure: FailureKind } => one.failure !== undefined);
+    .find((one): one is { at: SimMs; failure: RunbookFailure } => one.failure !== undefined);
 
 /**
  * Hides the file's timed actions so far, all that the user did before the takeover, and all that a learner cannot do,

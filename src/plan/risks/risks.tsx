@@ -1,12 +1,11 @@
 /** Connects Risks, as a view and as a section of the Report, to its workers, the Map and Compare. */
-import { useDesigns } from '../cost/views/use-designs.ts';
 import { ImportAnswers } from './views/import-answers.tsx';
 import { MarkedMap } from './views/marked-map/marked-map.tsx';
 import type { FixCallbacks } from './views/applying.tsx';
 import { RisksSection } from './views/risks-section.tsx';
 import type { WatchedFailureProps } from './views/use-watching.tsx';
 import { RisksView } from './views/risks-view.tsx';
-import { playDesigns, requestPrices } from '../cost/worker/client.ts';
+import { requestPrices } from '../cost/worker/client.ts';
 import { findRisks } from './worker/client.ts';
 import { lazyComponent } from '../../console/ui/loading/lazy.tsx';
 import { DialogPart } from '../../console/ui/loading/part.tsx';
@@ -16,6 +15,8 @@ import { answeringToolsOf } from '../inventory-facts/answering-tools.ts';
 import { changeDesign } from './change-design.ts';
 import type { ViewContext } from '../../console/routing/slots.ts';
 import type { PlanDialog } from '../import/import-dialog.ts';
+import { drawWatched, drawFigures } from './dialogs.tsx';
+import { tableSourceOf } from './table-source.ts';
 
 const WatchedFailure = lazyComponent(async () => (await import('./watched-failure.tsx')).WatchedFailure);
 
@@ -29,9 +30,18 @@ const dialog = (watched: WatchedFailureProps) => (
   </DialogPart>
 );
 
-export function Risks({ files, goTo, onPrint, onOpen, onCompare }: ViewContext<PlanDialog>) {
+export function Risks({
+  files,
+  goTo,
+  tab,
+  onTab,
+  onPrint,
+  onOpen,
+  onCompare,
+  onAgenda,
+  onPresent,
+}: ViewContext<PlanDialog>) {
   const onImportAgain = () => onOpen({ kind: 'import', isAgain: true });
-  const designs = useDesigns(playDesigns, { onlyWithTargets: true });
   const opened = async () => (await files()).designs;
   const changes: FixCallbacks = {
     apply: (trial) => changeDesign(files, ({ apply }) => apply(trial)),
@@ -41,16 +51,18 @@ export function Risks({ files, goTo, onPrint, onOpen, onCompare }: ViewContext<P
   return (
     <EnterBackups value={() => onOpen({ kind: 'setup', section: 'protection' })}>
       <RisksView
-        goTo={goTo}
+        {...{ goTo, tab, onTab, drawWatched, drawFigures, onAgenda }}
+        source={tableSourceOf(files)}
         find={findRisks}
         askPrices={requestPrices}
         dialog={dialog}
         map={(props) => <MarkedMap {...props} />}
-        designs={designs}
         facts={<ImportAnswers {...answeringToolsOf(files)} />}
         changes={changes}
         validation={<Validation goTo={goTo} onShow={(practice) => onCompare({ practice })} isShort />}
-        onReport={() => onPrint('cost')}
+        onReport={() => onPrint('continuity')}
+        onSetup={(start) => onOpen({ kind: 'setup', ...start })}
+        onPresent={(continuity) => onPresent({ continuity })}
         onImport={onImportAgain}
       />
     </EnterBackups>

@@ -1,12 +1,12 @@
 /** The story about the wholesaler says what Continuity says about that sample. */
 import { expect, it } from 'vitest';
-import { playIn } from '../../plan/continuity/model/cause.ts';
-import { cellsOfPlay } from '../../plan/continuity/model/judge.ts';
-import { downtimeText } from '../../plan/continuity/model/text.ts';
-import { tableOf } from '../../plan/continuity/worker/testing/tables.ts';
+import { playIn } from '../../plan/risks/model/table/cause.ts';
+import { downtimeText } from '../../plan/risks/model/table/text.ts';
+import { tableOf } from '../../plan/risks/worker/table/testing/tables.ts';
 import { productDatacenter } from '../../testing/datacenters/product-datacenters.ts';
 import { once } from '../../testing/once.ts';
 import { played } from './testing/files.ts';
+import { cellsOfPlay } from '../../simulation/domain/failures/column.ts';
 
 const SAMPLE = productDatacenter('wholesaler');
 const ATTACK = { failure: 'ransomware', subject: null } as const;

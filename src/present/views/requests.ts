@@ -6,14 +6,14 @@ import type { CaseKind } from '../../plan/risks/model/analysis.ts';
 import { picturePartsOf } from '../../console/view-models/picture/parts.ts';
 import type { DatacenterState } from '../../console/store/datacenter-store.ts';
 import { EVERYTHING, framing } from './picture/framing.ts';
-import type { ClusterMembers } from '../../plan/risks/model/page/rows.ts';
-import { membersOf } from '../../plan/components/risk-tiles/members.ts';
+import type { ClusterMembers } from '../../plan/risks/model/worst-case.ts';
+import { membersOf } from '../../plan/risks/views/marked-map/members.ts';
 import { isServing } from '../../simulation/domain/machines/vm-status.ts';
 import { keepsDataElsewhere } from '../../simulation/domain/machines/encryption.ts';
 
 type Choice = { name: string; fault: Fault };
 
-/** Identifies a tile of Risks. */
+/** Identifies the cases of Risks to choose from. */
 export type RiskQuery = { kind: CaseKind; members: ClusterMembers };
 
 /**

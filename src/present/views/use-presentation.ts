@@ -1,5 +1,5 @@
 /** The presentation state that the stage and the presenter's desk share. */
-import type { PlayedContinuity } from '../../plan/continuity/model/to-present.ts';
+import type { PlayedTable } from '../../plan/risks/model/table/to-present.ts';
 import { useEffect, useEffectEvent, useState, useSyncExternalStore } from 'react';
 import { useStore as useValue } from 'zustand';
 import type { DecisionToPresent } from '../../plan/cost/model/to-present.ts';
@@ -24,7 +24,7 @@ export type PresentationProps = {
   /** Starts with the talk about this decision. */
   decision?: DecisionToPresent | undefined;
   /** Starts with the talk about this continuity plan. */
-  continuity?: PlayedContinuity | undefined;
+  continuity?: PlayedTable | undefined;
   onClose: () => void;
 };
 

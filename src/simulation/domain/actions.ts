@@ -19,7 +19,7 @@ import { DATA_PROTECTION_ACTIONS, LUN_ACTIONS, POOL_ACTIONS, VOLUME_ACTIONS } fr
 import type { ArgumentForm, FieldValues } from './actions/values.ts';
 import { VMWARE_ACTIONS } from './actions/vmware.ts';
 import { UPGRADE_ACTIONS } from './actions/upgrades.ts';
-import { RUNBOOK_ACTIONS } from './runbook/action.ts';
+import { RUNBOOK_ACTIONS } from './failures/action.ts';
 import { BACKUP_ACTIONS } from './backup/action-rows.ts';
 
 /** The OpenAPI document, the forms and the search list the actions in this order. */

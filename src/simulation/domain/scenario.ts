@@ -59,7 +59,7 @@ import type { StoredTargets } from './targets/stored-targets.ts';
 import type { BlankStage, HostPart } from './hosts/bare.ts';
 import type { HostReserves, PlacementSettings } from './load/placement.ts';
 import type { ProAutomation } from './load/pro.ts';
-import type { OwnRunbook } from './runbook/runbook.ts';
+import type { OwnRunbook } from './failures/runbook.ts';
 import type { ScenarioEquipment } from './backup/equipment.ts';
 import type { RecoveryTest } from './backup/tests.ts';
 import type { ScenarioStore } from './backup/stores.ts';

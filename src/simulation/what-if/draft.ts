@@ -23,7 +23,7 @@ import type { SideFrame } from '../protocol/what-if.ts';
 import { readJsonText } from '../scenario/json-file.ts';
 import { normalizeDatacenter, parseNewScenario } from '../scenario/parse.ts';
 import { disastersIn } from './draft-disasters.ts';
-import { createFrames } from './side-frames.ts';
+import { stillFrameOf } from './side-frames.ts';
 
 type Loss = NonNullable<DatacenterForecast['loss']>;
 
@@ -36,8 +36,7 @@ const engineOf = (text: string): Engine => {
   return engine;
 };
 
-export const frameOfDraft = (text: string): SideFrame =>
-  createFrames()(engineOf(text), true, { mode: 'paused', speed: 1, reached: 0 });
+export const frameOfDraft = (text: string): SideFrame => stillFrameOf(engineOf(text).world);
 
 /** Returns the host of a virtual machine, or of the first one that a service needs. */
 const hostOf = (world: World, { kind, name }: DraftSubject): Host | undefined => {

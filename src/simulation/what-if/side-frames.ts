@@ -5,6 +5,7 @@ import { impactIn } from '../engine/answers/impact.ts';
 import type { PlaybackState } from '../protocol/frames.ts';
 import type { SideFrame } from '../protocol/what-if.ts';
 import { trackChangedAnswers, fullContent, removedNames, replayedInfo } from '../replay/play/frames.ts';
+import type { World } from '../engine/kernel/world.ts';
 
 /**
  * Builds the frames of one side of a comparison. After a seek, only changed records are sent: sending all stalls the
@@ -22,7 +23,11 @@ export const createFrames = () => {
     return text !== before;
   };
 
-  return (engine: Engine, full: boolean, transport: PlaybackState): SideFrame => {
+  return (
+    engine: Pick<Engine, 'world' | 'takeChanges'>,
+    full: boolean,
+    transport: PlaybackState,
+  ): SideFrame => {
     const { world } = engine;
     const changes = engine.takeChanges();
     seq += 1;
@@ -49,3 +54,11 @@ export const createFrames = () => {
     return { ...head, ...content, changed, ids, epoch: seq, datacenter: replayedInfo(world, seq) };
   };
 };
+
+/** Returns the one frame of a datacenter that does not run. */
+export const stillFrameOf = (world: World): SideFrame =>
+  createFrames()({ world, takeChanges: () => ({ changed: {}, removed: {}, events: [] }) }, true, {
+    mode: 'paused',
+    speed: 1,
+    reached: 0,
+  });

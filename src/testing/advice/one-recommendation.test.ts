@@ -6,15 +6,13 @@ import type { Scenario } from '../../simulation/domain/scenario.ts';
 import { recommend } from '../../plan/cost/model/recommend.ts';
 import { acceptedRisks, alsoTestedLines, untargetedRisks } from '../../plan/cost/model/remaining.ts';
 import { paybackMonths, setbacksOf } from '../../plan/cost/model/replacing.ts';
-import { targetRowOf, staffTimeIn } from '../../plan/cost/model/table.ts';
+import { staffTimeIn } from '../../plan/cost/model/table.ts';
 import { PRESET_NAMES, PRESETS, type Targets } from '../../simulation/domain/targets/targets.ts';
 import { decisionOf, easingText, costVerdictOf } from '../../plan/cost/model/text.ts';
 import { HOUR } from '../../simulation/domain/units.ts';
-import { targetPageOf } from '../../plan/risks/model/page/target-page.ts';
 import { designLayoutOf } from '../../plan/cost/views/paper/layout.ts';
 import { designTableIn } from '../../plan/cost/worker/table.ts';
 import { savedAtStart } from '../../plan/risks/worker/job.ts';
-import { pricesOf } from '../../plan/cost/worker/fix-prices/answer.ts';
 import { onVersion } from '../../simulation/scenario/move-to-version.ts';
 import { productDatacenter } from '../datacenters/product-datacenters.ts';
 import { ourName } from '../../plan/cost/model/alternatives.ts';
@@ -37,28 +35,9 @@ const wishing = (targets: Targets | null, alreadyOwned = false) =>
 
 const CASES = PRESET_NAMES.flatMap((name) => [false, true].map((isOwned) => [name, isOwned] as const));
 
-it.each(CASES)('given %s targets (owned: %s), then the tiles agree with Cost', (name, isOwned) => {
-  const wishes = wishing(PRESETS[name].targets, isOwned);
-  const result = recommend(table, wishes);
-  const { yours, fixed, recommended } = result;
-  const { aims, detail } = targetPageOf(result);
-  const amber = aims.filter(({ tile }) => tile.state === 'weak');
-  expect(new Set(amber.map(({ outcome }) => targetRowOf(outcome.kind)))).toEqual(new Set(yours.missed));
-  expect(aims.slice(0, amber.length)).toEqual(amber);
-  expect(detail.includes('see Cost')).toBe(recommended !== yours && recommended !== fixed);
-});
-
-it('given a switch and a site that miss their targets, then the switch leads, at the price of applying its fix', () => {
-  const { aims } = targetPageOf(recommend(table, wishing(PRESETS.critical.targets)));
-  expect(aims.slice(0, 3).map(({ tile }) => tile.id)).toEqual(['switch', 'array', 'site']);
-  const offers = aims.slice(0, 3).map(({ offer }) => offer!);
-  const applied = pricesOf({ job: { saved: savedAtStart(TWO) }, trials: offers.map(({ trial }) => trial) });
-  expect(offers.map(({ price }) => price)).toEqual(applied.map((value) => value!.price));
-});
-
 it('given a target that no design meets, or none at all, then nothing is recommended', () => {
   const strict = wishing({ ...PRESETS.standard.targets, hostMinutes: 0 });
-  expect(targetPageOf(recommend(table, strict)).detail).toContain('No design survives a host failure');
+  expect(costVerdictOf(recommend(table, strict)).headline).toContain('No design survives a host failure');
   expect(easingText(recommend(table, strict))).toMatch(
     /would do if you allowed \d+ min for a host failure\.$/,
   );
@@ -95,9 +74,6 @@ it.each(CASES)(
         .map((more) => total + more),
     ];
     expect(printed).toEqual(expect.arrayContaining(implied));
-    expect(amountsIn(targetPageOf(result).detail).at(-1)).toBe(
-      Math.abs(total - result.yours.bill.total) || total,
-    );
   },
 );
 
@@ -183,22 +159,6 @@ it('given two nodes with a replica site, then the paper names a failure during p
   expect(
     [result.fixed!, result.yours].map(({ bill }) => bill.lines.find(({ key }) => key === 'onCall')?.perYear),
   ).toEqual([9_680, undefined]);
-});
-
-it('given one fix for the array and the site, then Risks shows its price once', () => {
-  const { aims } = targetPageOf(recommend(table, wishing(PRESETS.critical.targets)));
-  expect(aims[1].tile.note).toContain('; fix $');
-  expect(aims[2].tile.note).toContain('; same fix');
-});
-
-it('given one fix for a switch and patching, then Risks shows its price once', () => {
-  const [open, ...others] = table.designs;
-  const outcomes = { ...open.outcomes, patching: { ...open.outcomes.patching!, downtimeMs: HOUR } };
-  const { aims } = targetPageOf(
-    recommend({ ...table, designs: [{ ...open, outcomes }, ...others] }, wishing(PRESETS.standard.targets)),
-  );
-  expect(aims[0].tile.note).toContain('; fix $');
-  expect(aims[1].tile.note).toBe('Target 5 min; same fix');
 });
 
 it('given two hosts and a domain controller, then staff time is their share of a salary', () => {

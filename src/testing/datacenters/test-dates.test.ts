@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { TEXTS } from '../../api/contract/texts.ts';
-import { testRowsOf } from '../../plan/continuity/worker/tests.ts';
+import { testRowsOf } from '../../plan/risks/worker/table/tests.ts';
 import { worldsOf } from '../../simulation/replay/play/failures/stage.ts';
 import { parseScenario, parseWrittenScenario } from '../../simulation/scenario/parse.ts';
 import { toFile } from '../../simulation/scenario/to-file.ts';

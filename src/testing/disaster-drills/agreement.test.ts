@@ -6,10 +6,9 @@ import { playMoves, playSolution } from '../../learn/drill/play.ts';
 import { readDrill } from '../../learn/drill/read.ts';
 import { reviewOf } from '../../learn/drill/review.ts';
 import { drillVerdictOf } from '../../learn/drill/verdict.ts';
-import { columnsIn } from '../../plan/continuity/model/judge.ts';
-import { runbookOf } from '../../plan/continuity/model/runbook.ts';
-import { randomCompany } from '../../plan/continuity/worker/testing/random-company.ts';
-import { tableOf } from '../../plan/continuity/worker/testing/tables.ts';
+import { runbookOf } from '../../plan/runbook/model/runbook.ts';
+import { randomCompany } from '../../plan/risks/worker/table/testing/random-company.ts';
+import { tableOf, runbookColumnsIn } from '../../plan/risks/worker/table/testing/tables.ts';
 import {
   GRACE_MS,
   type Drill,
@@ -28,6 +27,11 @@ import { writeResult } from '../../learn/trainer/result-file.ts';
 import { checkResults } from '../../learn/trainer/check-results.ts';
 import { neutralResult } from '../../learn/trainer/neutral-drill.ts';
 import { excess } from '../../simulation/domain/exercise/attempt.ts';
+import type { Play } from '../../simulation/domain/failures/outcome.ts';
+import { type RunbookStrike, isOfRunbook } from '../../simulation/domain/failures/strike.ts';
+import { RUNBOOK_FAILURES } from '../../simulation/domain/failures/runbook.ts';
+import { runbookStrikeOf } from '../../plan/risks/model/table/columns.ts';
+import { rowsOf } from '../../simulation/domain/failures/rows.ts';
 
 const SAMPLES = readdirSync(new URL('../../../public/datacenters/', import.meta.url))
   .map((file) => [file, productDatacenter(file.replace('.json', ''))] as const)
@@ -79,8 +83,13 @@ describe.each<readonly [string, Scenario]>([...SAMPLES, ...VARIANTS, ...COMPANIE
     const table = () => once(`table of ${name}`, () => tableOf(setup, true));
     const drawn = () =>
       once(`drills of ${name}`, () =>
-        columnsIn(table())
-          .flatMap(({ plays }) => eachNth(3, plays))
+        runbookColumnsIn(table())
+          .flatMap(({ plays }) =>
+            eachNth(
+              3,
+              plays.filter((it): it is Play & { strike: RunbookStrike } => isOfRunbook(it.strike)),
+            ),
+          )
           .map((play) => {
             const made = disasterFile(setup, play.strike);
             return { play, made, drill: made.ok ? drillIn(made.file) : null };
@@ -88,28 +97,28 @@ describe.each<readonly [string, Scenario]>([...SAMPLES, ...VARIANTS, ...COMPANIE
       );
     const drills = () => drawn().flatMap(({ play, drill }) => (drill ? { play, drill } : []));
 
-    it('then its four disasters are those that the headings of Continuity open', () => {
-      const [worstOf, columns] = [worstDisastersOf(setup), columnsIn(table())];
-      expect(columns.map(({ failure }) => worstOf(failure)?.strike)).toEqual(
-        columns.map(({ worst }) => worst),
+    it('then its four disasters are those whose runbooks the continuity plan prints', () => {
+      const worstOf = worstDisastersOf(setup);
+      expect(RUNBOOK_FAILURES.map((failure) => worstOf(failure)?.strike)).toEqual(
+        RUNBOOK_FAILURES.map((failure) => runbookStrikeOf(table(), failure)),
       );
     });
 
     it('then a failure has no drill only if a service has no way back, and the reason names it', () => {
       for (const { play, made } of drawn()) {
-        const lost = table().services.filter((_, i) => play.services[i].downtimeMs === null);
-        expect(made.ok && lost.length === play.services.length).toBe(false);
+        const lost = rowsOf(setup).filter((_, i) => play.services[i].downtimeMs === null);
+        expect(made.ok && lost.length === rowsOf(setup).length).toBe(false);
         expect(made.ok || made.reason.includes(`no way back for ${lost[0].name}`)).toBe(true);
         expect(made.ok).toBe(!play.isHopeless);
         expect(offeredDisaster(made).ok).toBe(!play.isHopeless && !play.isAutomatic);
       }
     });
 
-    it('when the runbook is played, then it scores 100, with the figures of Continuity', () => {
+    it('when the runbook is played, then it scores 100, with the figures of Risks', () => {
       for (const { play, drill } of drills()) {
         const { score, services } = drillVerdictOf(drill, playSolution(drill, 0));
         expect([drill.title, score]).toEqual([drill.title, 100]);
-        table().services.forEach(({ name: service }, i) => {
+        rowsOf(setup).forEach(({ name: service }, i) => {
           const { downtimeMs, lostWorkMs } = play.services[i];
           const own = services!.find((it) => it.name === service)?.runbook ?? {
             downtimeMs: 0,

@@ -1,7 +1,7 @@
 /** A person who has only the printed runbook of Continuity, and the buttons of the drill's panel. */
 import { waitIn } from '../../learn/drill/disaster/wait.ts';
 import { drillRunOf } from '../../learn/drill/play.ts';
-import type { RunbookStep } from '../../plan/continuity/model/runbook.ts';
+import type { RunbookStep } from '../../plan/runbook/model/runbook.ts';
 import type { Drill, DrillMove } from '../../simulation/domain/exercise/drill.ts';
 import type { PlanAction } from '../../simulation/domain/outages/recovery-plan.ts';
 import type { SimMs } from '../../simulation/domain/units.ts';

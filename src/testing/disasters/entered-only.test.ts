@@ -8,13 +8,14 @@ import { MACHINES } from '../../console/features/setup/tables/machines.ts';
 import { PROTECTION } from '../../console/features/setup/tables/protection.ts';
 import { SERVICES } from '../../console/features/setup/tables/services.ts';
 import { Entering, proposed } from '../../console/features/setup/testing/entering.ts';
-import { headlineOf, paperLeadOf } from '../../plan/continuity/model/headline.ts';
-import type { Continuity } from '../../plan/continuity/model/table.ts';
-import { tableOf } from '../../plan/continuity/worker/testing/tables.ts';
+import { headlineOf } from '../../plan/risks/model/table/headline.ts';
+import type { RiskTable } from '../../plan/risks/model/table/table.ts';
+import { tableOf } from '../../plan/risks/worker/table/testing/tables.ts';
 import { designOf } from '../../plan/risks/worker/testing/inventories.ts';
 import { asEntered } from '../../simulation/domain/setup/entered.ts';
 import { diceOf, type Dice } from '../../simulation/engine/testing/dice.ts';
 import { sampleSize } from '../sample-size.ts';
+import { paperLeadOf } from '../../plan/runbook/model/paper-lead.ts';
 
 const MACHINE_NAMES = [
   'LAB-PRINTS',
@@ -124,7 +125,7 @@ const withDataOf = ({ machines, withoutData }: Chosen): string[] =>
   machines.filter((vm) => !withoutData.includes(vm));
 
 /** Returns what a column says against what was chosen. */
-const faultsOfColumn = (chosen: Chosen, table: Continuity, failure: (typeof DISASTERS)[number]): string[] => {
+const faultsOfColumn = (chosen: Chosen, table: RiskTable, failure: (typeof DISASTERS)[number]): string[] => {
   const { plays, cells } = table.columns[failure]!;
   const lost = new Set(plays.flatMap(({ withoutCopy }) => withoutCopy));
   const isUnknown = plays.some(({ unknown }) => unknown);
@@ -149,7 +150,7 @@ const faultsOfColumn = (chosen: Chosen, table: Continuity, failure: (typeof DISA
 };
 
 /** Returns the exit code and the headlines that hide a machine without a known copy. */
-const faultsOfVerdict = (chosen: Chosen, table: Continuity): string[] => {
+const faultsOfVerdict = (chosen: Chosen, table: RiskTable): string[] => {
   const results = DISASTERS.flatMap((failure) =>
     withDataOf(chosen).map((vm) => survives(chosen, vm, failure)),
   );

@@ -19,7 +19,7 @@ import { WhatToDo } from '../../console/features/overview/what-to-do.tsx';
 import { WhyPane } from '../../console/features/why/why-pane.tsx';
 import { useVerdict } from '../../console/ui/menus/checked.ts';
 import { ALL_IS_WELL } from '../../console/view-models/headline/problem-rows.ts';
-import { useContinuity, type ContinuitySource } from '../../plan/continuity/views/use-continuity.ts';
+import { useRiskTable, type TableSource } from '../../plan/risks/views/table/use-table.ts';
 import type { PlayDesigns } from '../../plan/cost/model/table.ts';
 import { useDesigns } from '../../plan/cost/views/use-designs.ts';
 import type { FindRisks } from '../../plan/risks/model/analysis.ts';
@@ -83,7 +83,7 @@ const playCost: PlayDesigns = (job, watch) => held(() => playDesigns(job, watch)
 const CONTINUITY = {
   readSetup: () => held(() => SCENARIO),
   play: () => held(() => ({})),
-} as unknown as ContinuitySource;
+} as unknown as TableSource;
 
 function Years() {
   const { run, isOutdated, start } = useYears(playYears);
@@ -160,7 +160,7 @@ const KINDS: Record<string, Kind> = {
     promise: /NODE2 is Up/,
   },
   Risks: hook(() => useAnalysis(findRisks).result),
-  Continuity: hook(() => useContinuity(CONTINUITY).table),
+  Continuity: hook(() => useRiskTable(CONTINUITY).table),
   Cost: hook(() => useDesigns(playCost).decision?.isComplete),
   'Years ahead': { view: <Years /> },
 };

@@ -24,6 +24,7 @@ import { serviceDowntimeText } from './service-columns.tsx';
 import { hasOnlyIndirectUsers, type ShownService } from './shown-service.ts';
 import { isUnpriced } from '../../../simulation/domain/services/counted-under.ts';
 import { EquipmentOutage } from './equipment-outage.tsx';
+import { OWN_TARGET_NAMES, OWN_TARGET_LABELS } from '../../../simulation/domain/targets/own-targets.ts';
 
 type DetailsProps = Pick<ViewProps, 'tab' | 'onTab' | 'onSelect' | 'goTo'> & {
   service: ShownService;
@@ -100,10 +101,13 @@ const costsOf = (service: ServiceStatus, all: readonly ServiceStatus[], currency
   ];
 };
 
-const targetsOf = ({ downtimeMinutes, lostWorkMinutes }: ServiceStatus) =>
-  Object.entries({ 'Downtime allowed': downtimeMinutes, 'Lost work allowed': lostWorkMinutes }).flatMap(
-    ([name, minutes]) => (minutes === undefined ? [] : { name, value: formatDuration(minutes * MINUTE) }),
-  );
+const targetsOf = (service: ServiceStatus) =>
+  OWN_TARGET_NAMES.flatMap((name) => {
+    const minutes = service[name];
+    return minutes === undefined
+      ? []
+      : { name: OWN_TARGET_LABELS[name], value: formatDuration(minutes * MINUTE) };
+  });
 
 /** Lists the machines that are down first. A few machines in several parts are written as Setup has them. */
 function RunsOn({ service, goTo }: Pick<DetailsProps, 'service' | 'goTo'>) {

@@ -11,6 +11,8 @@ type ViewRow = {
   manual: string;
   /** The entry of the view bar, if views share one as its tabs. The entry opens the first. */
   entry?: string;
+  /** A page that another view of its entry opens. */
+  hasNoTab?: true;
   /** A choice in the tree stays in this view and narrows it, instead of opening Hosts. */
   followsTree?: true;
 };
@@ -70,11 +72,12 @@ const ROWS = [
   { name: 'weak-points', title: 'Risks', key: 'W', icon: 'chart', manual: 'risks.html', entry: 'Plan' },
   {
     name: 'continuity',
-    title: 'Continuity',
+    title: 'Runbook',
     key: 'N',
     icon: 'chart',
     manual: 'continuity.html',
     entry: 'Plan',
+    hasNoTab: true,
   },
   { name: 'cost', title: 'Cost', key: 'C', icon: 'chart', manual: 'cost.html', entry: 'Plan' },
   { name: 'assessment', title: 'Assessment', key: 'A', icon: 'columns', manual: 'assessment.html' },

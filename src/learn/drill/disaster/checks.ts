@@ -1,7 +1,7 @@
 /** The checks of a disaster's drill. Their texts name no time of the runbook, which would give the order away. */
 import type { ServiceFigures } from '../../../simulation/domain/exercise/attempt.ts';
 import { GRACE_MS } from '../../../simulation/domain/exercise/drill.ts';
-import type { Allowed } from '../../../simulation/domain/runbook/judge.ts';
+import type { Allowed } from '../../../simulation/domain/failures/judge.ts';
 import { HOUR, type SimMs } from '../../../simulation/domain/units.ts';
 import { ofAll } from '../../../simulation/replay/conditions/readings.ts';
 import { formatFileDuration } from '../../../simulation/scenario/schema/duration.ts';

@@ -1,10 +1,9 @@
-/** Practice it: generates the drill for a failure of Continuity, whose solution is the runbook. */
+/** Practice it: generates the drill for a failure of Risks, whose solution is the runbook. */
 import { withOwnDefaults } from '../../../simulation/domain/backup/earlier-defaults.ts';
 import { DRILL_FORMAT, MAX_STEPS } from '../../../simulation/domain/exercise/drill.ts';
-import { cellOf, worseFailureFirst } from '../../../simulation/domain/runbook/judge.ts';
-import { rowsOf } from '../../../simulation/domain/runbook/rows.ts';
-import { blockingMs, type FailureKind } from '../../../simulation/domain/runbook/runbook.ts';
-import { isSameStrike, strikeTitle, type Strike } from '../../../simulation/domain/runbook/strike.ts';
+import { rowsOf } from '../../../simulation/domain/failures/rows.ts';
+import { blockingMs, type RunbookFailure } from '../../../simulation/domain/failures/runbook.ts';
+import { isSameStrike, strikeTitle, type RunbookStrike } from '../../../simulation/domain/failures/strike.ts';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import { listed } from '../../../simulation/domain/text/listed.ts';
 import { recoveryTime } from '../../../simulation/engine/hardware/recovery-times.ts';
@@ -13,13 +12,7 @@ import type { PlayedDisaster } from '../../../simulation/engine/answers/recovery
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { recoveryEndsAt } from '../../../simulation/engine/manage/recovery/queues.ts';
 import { playStaged, hopelessIn } from '../../../simulation/replay/play/failures/course.ts';
-import {
-  failuresIn,
-  scenarioFor,
-  worldFor,
-  worldsOf,
-  type StagedFailure,
-} from '../../../simulation/replay/play/failures/stage.ts';
+import { scenarioFor, worldFor, worldsOf } from '../../../simulation/replay/play/failures/stage.ts';
 import { formatFileDuration } from '../../../simulation/scenario/schema/duration.ts';
 import { actionIn, toFile } from '../../../simulation/scenario/to-file.ts';
 import { MAX_DAYS } from '../check.ts';
@@ -29,12 +22,15 @@ import { disasterChecksOf } from './checks.ts';
 import { serviceFiguresOf } from './services.ts';
 import { solutionOf } from './solution.ts';
 import { DEBRIEF, storyOf, TASK } from './texts.ts';
+import { runbookCasesIn, type RunbookCase } from '../../../simulation/replay/play/failures/cases.ts';
+import { settingOf, playFailure } from '../../../simulation/replay/play/failures/play.ts';
+import { columnOf } from '../../../simulation/domain/failures/column.ts';
 
 export type DrawnDisaster = DrawnNight;
 
-type Played = StagedFailure & PlayedDisaster & { before: World };
+type Played = RunbookCase & PlayedDisaster & { before: World };
 
-const play = (before: World, staged: StagedFailure): Played => ({
+const play = (before: World, staged: RunbookCase): Played => ({
   ...staged,
   ...playStaged(before, staged),
   before,
@@ -51,7 +47,7 @@ const drillOf = (setup: Scenario, played: Played): DrawnDisaster => {
       reason: `There is no way back for ${listed(hopeless)}, so there is no recovery to practice.`,
       next: 'In Setup, add a backup or a replica that survives this failure.',
     };
-  // As in Continuity, nobody acts before the failure is noticed and the blocking steps are done.
+  // As in Risks, nobody acts before the failure is noticed and the blocking steps are done.
   const waitMs = blockingMs(setup.runbook, strike.failure);
   const noticeMs = strike.failure === 'ransomware' ? recoveryTime(before, 'notice') : 0;
   const takeoverMs = Math.min(failsAt + noticeMs + waitMs, steps.at(0)?.at ?? Infinity);
@@ -98,9 +94,9 @@ const drillOf = (setup: Scenario, played: Played): DrawnDisaster => {
   return { ok: true, file: file as DrillFile };
 };
 
-export const disasterFile = (setup: Scenario, strike: Strike): DrawnDisaster => {
+export const disasterFile = (setup: Scenario, strike: RunbookStrike): DrawnDisaster => {
   const world = worldFor(setup, strike.failure);
-  const staged = failuresIn(world, strike.failure).find((it) => isSameStrike(it.strike, strike));
+  const staged = runbookCasesIn(world, strike.failure).find((it) => isSameStrike(it.strike, strike));
   if (staged && rowsOf(setup).length > 0) return drillOf(setup, play(world, staged));
   return {
     ok: false,
@@ -118,30 +114,24 @@ export const offeredDisaster = (made: DrawnDisaster): DrawnDisaster =>
     ? {
         ok: false,
         reason: 'The recovery is automatic, so there is no step to practice.',
-        next: 'Choose Watch it in Continuity instead.',
+        next: 'Choose Watch it in Risks instead.',
       }
     : made;
 
 /**
- * Returns a function that makes the drill for the worst failure of a kind: the one that its heading in Continuity opens.
+ * Returns a function that makes the drill for the worst failure of a kind: the one whose runbook the continuity plan prints.
  * It returns undefined if no such failure hits a service.
  */
 export const worstDisastersOf = (setup: Scenario) => {
-  const [rows, worldOf] = [rowsOf(setup), worldsOf(setup)];
-  const cellsOf = ({ strike, outcome }: Played) => {
-    const impacts = new Map(outcome.services.map((it) => [it.name, it]));
-    return rows.map((row) => {
-      const { backAfterMs, worstLostWorkMs } = impacts.get(row.name)!;
-      return cellOf(row, strike, { downtimeMs: backAfterMs, lostWorkMs: worstLostWorkMs });
-    });
-  };
-  return (failure: FailureKind): ({ strike: Strike } & DrawnDisaster) | undefined => {
-    const world = worldOf(failure);
-    let worst: Played | undefined;
-    for (const staged of rows.length > 0 ? failuresIn(world, failure) : []) {
-      const next = play(world, staged);
-      if (!worst || worseFailureFirst(rows)(cellsOf(next), cellsOf(worst)) < 0) worst = next;
-    }
-    return worst && { strike: worst.strike, ...offeredDisaster(drillOf(setup, worst)) };
+  const worldOf = worldsOf(setup);
+  return (failure: RunbookFailure): ({ strike: RunbookStrike } & DrawnDisaster) | undefined => {
+    const setting = settingOf(worldOf(failure), setup);
+    const cases = setting.rows.length > 0 ? runbookCasesIn(setting.world, failure) : [];
+    const plays = cases.length > 1 ? cases.map((it) => playFailure(setting, it)) : [];
+    const { worst } = columnOf(failure, setting.rows, plays);
+    const staged = cases.find(({ strike }) => strike === worst) ?? cases.at(0);
+    return (
+      staged && { strike: staged.strike, ...offeredDisaster(drillOf(setup, play(setting.world, staged))) }
+    );
   };
 };

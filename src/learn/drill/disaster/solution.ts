@@ -16,10 +16,10 @@ import { timedActionOf } from '../../../simulation/engine/answers/recovery/descr
 import type { PlayedDisaster } from '../../../simulation/engine/answers/recovery/play-disaster.ts';
 import { nameIn } from '../../../simulation/engine/checks/names.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
-import type { StagedFailure } from '../../../simulation/replay/play/failures/stage.ts';
 import { namedAction } from '../../../simulation/replay/play/named-action.ts';
 import { openRun } from '../run.ts';
 import { copyOf } from './services.ts';
+import type { RunbookCase } from '../../../simulation/replay/play/failures/cases.ts';
 
 /** The number of names that fit into one step of a drill file, even if all have the maximum length. */
 const NAMES_IN_STEP = 6;
@@ -70,7 +70,7 @@ const equipmentTextsOf = ({ servers }: World, failsAt: SimMs): string[] =>
 
 export const solutionOf = (
   scenario: Scenario,
-  { strike, fault, before, outcome: { failsAt, steps } }: StagedFailure & PlayedDisaster & { before: World },
+  { strike, fault, before, outcome: { failsAt, steps } }: RunbookCase & PlayedDisaster & { before: World },
   takeoverMs: SimMs,
 ) => {
   const named = (step: PlanStep) => timedActionOf(step, nameIn(before));

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Drill, DrillMove } from '../../../simulation/domain/exercise/drill.ts';
-import type { Strike } from '../../../simulation/domain/runbook/strike.ts';
+import type { RunbookStrike } from '../../../simulation/domain/failures/strike.ts';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import { HOUR } from '../../../simulation/domain/units.ts';
 import { CLINIC, CLINIC_WITH_PROVIDER } from '../../../testing/disaster-drills/clinics.ts';
@@ -10,7 +10,7 @@ import { drillFrom } from '../testing/drills.ts';
 import { disasterFile } from './disaster.ts';
 import { waitIn } from './wait.ts';
 
-const drillOf = (setup: Scenario, strike: Strike): Drill => {
+const drillOf = (setup: Scenario, strike: RunbookStrike): Drill => {
   const made = disasterFile(setup, strike);
   return drillFrom(made.ok && made.file);
 };

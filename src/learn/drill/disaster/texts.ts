@@ -1,6 +1,6 @@
 /** The texts of a disaster's drill. They are part of its hash, so a changed word makes earlier results unverifiable. */
-import type { FailureKind } from '../../../simulation/domain/runbook/runbook.ts';
-import type { Strike } from '../../../simulation/domain/runbook/strike.ts';
+import type { RunbookFailure } from '../../../simulation/domain/failures/runbook.ts';
+import type { RunbookStrike } from '../../../simulation/domain/failures/strike.ts';
 import { limitText } from '../../../simulation/domain/targets/time-text.ts';
 import { timeText } from '../../../simulation/domain/text/clock-text.ts';
 import { listed } from '../../../simulation/domain/text/listed.ts';
@@ -9,7 +9,7 @@ import type { RunbookService } from './checks.ts';
 
 const MAX_TARGETS = 6;
 
-const EVENTS: Record<FailureKind, (subject: string | null) => string> = {
+const EVENTS: Record<RunbookFailure, (subject: string | null) => string> = {
   host: (host) => `${host} failed`,
   array: (array) => `${array} was destroyed, with all its data`,
   site: (site) => `a fire destroyed ${site ?? 'the datacenter'}`,
@@ -28,7 +28,7 @@ type Times = { at: string; failsAt: SimMs; takeoverMs: SimMs; waitMs: SimMs };
 
 /** Lists the services by name, because the order of their rows is that of the recovery. */
 export const storyOf = (
-  { failure, subject }: Strike,
+  { failure, subject }: RunbookStrike,
   all: readonly RunbookService[],
   times: Times,
 ): string => {

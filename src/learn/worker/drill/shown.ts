@@ -26,7 +26,7 @@ import type { DrillRun } from '../../drill/run.ts';
 import { phaseOf } from './rules.ts';
 import { playedIn } from './steps.ts';
 import { needsEvidence } from '../../drill/essentials.ts';
-import { EMPTY_RUNBOOK, type OwnStep } from '../../../simulation/domain/runbook/runbook.ts';
+import { EMPTY_RUNBOOK, type OwnStep } from '../../../simulation/domain/failures/runbook.ts';
 import { checkedAt } from '../../../simulation/engine/manage/recovery/waits.ts';
 import { presentServices } from '../../../simulation/engine/business/services/defined.ts';
 import { vmsOfMember } from '../../../simulation/engine/answers/recovery/rebuild-order.ts';

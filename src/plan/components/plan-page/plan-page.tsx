@@ -19,7 +19,7 @@ const ActionsSheet = lazyComponent(
 );
 
 type PlanPageProps = {
-  title: 'Risks' | 'Continuity' | 'Cost';
+  title: 'Risks' | 'Runbook' | 'Cost';
   onReport: () => void;
   /** The entries of the More menu that precede Manual. */
   more: readonly Action[];
@@ -46,7 +46,7 @@ export function PlanPage({ title, onReport, more, status, button, children }: Pl
     <section className="ui-view-main planning" aria-label={title}>
       <header className="planning-bar">
         <h2 className="ui-visually-hidden">{title}</h2>
-        {tabs && <ViewTabs tabs={tabs} current={title} />}
+        {tabs && <ViewTabs tabs={tabs} current={title === 'Runbook' ? 'Risks' : title} />}
         <div className="planning-status">{status}</div>
         {button}
         <Button onClick={onReport}>Report…</Button>

@@ -63,7 +63,7 @@ const STATUS_ORDER: readonly TargetStatus[] = ['missed', 'unknown', 'met'];
 export const judgeOutcome = (outcome: FailureOutcome, targets: Targets | null): JudgedOutcome => {
   const [{ services = [], excess, lacksStore, lostWorkMs }, name] = [
     outcome,
-    `${targetRowOf(outcome.kind)}Minutes`,
+    targetRowOf(outcome.kind),
   ] as const;
   if (targets === null || !services.some(hasOwnTargets))
     return judgedBy(outcome, targetFor({}, name, targets));

@@ -9,9 +9,9 @@ import {
   type DesignFamily,
 } from '../../../simulation/domain/business-figures/designs.ts';
 import type { ChangeKind, Change } from '../../../simulation/domain/replay/changes.ts';
-import { listed } from '../../../simulation/domain/text/listed.ts';
+import { listed, capitalizeFirst } from '../../../simulation/domain/text/listed.ts';
 import type { Fix, FixCandidate } from '../../../simulation/domain/replay/applied-change.ts';
-import { capitalizeFirst, spelled } from '../../risks/model/page/wording.ts';
+import { spelled } from '../../risks/model/wording.ts';
 import { fixCandidateText } from '../../risks/model/risk-text.ts';
 import type { DesignCandidate, Regrouping } from './table.ts';
 

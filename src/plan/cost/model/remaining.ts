@@ -5,7 +5,6 @@ import { amountText, roughText } from '../../../simulation/domain/business-figur
 
 import { termText } from '../../../simulation/domain/business-figures/plan-text.ts';
 
-import { capitalizeFirst } from '../../risks/model/page/wording.ts';
 import { designPhraseOf, rivalOf, saferIn } from './alternatives.ts';
 import { noWayBackText, outcomeTimeText } from './cell-text.ts';
 import { roundedTimeText } from '../../../simulation/domain/targets/time-text.ts';
@@ -19,6 +18,7 @@ import {
   type TargetRow,
 } from '../../../simulation/domain/targets/targets.ts';
 import { formatQuantity } from '../../../lib/format/format.ts';
+import { capitalizeFirst } from '../../../simulation/domain/text/listed.ts';
 
 /** `otherwise`: what it would cost not to accept the risk; empty if no design helps. */
 export type AcceptedRisk = { title: string; harm: string; otherwise: string };

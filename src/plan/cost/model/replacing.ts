@@ -2,9 +2,8 @@
 
 import { sentences } from '../../../simulation/domain/diagnosis/wording.ts';
 import { amountText } from '../../../simulation/domain/business-figures/amount-text.ts';
-import { listed } from '../../../simulation/domain/text/listed.ts';
+import { listed, capitalizeFirst } from '../../../simulation/domain/text/listed.ts';
 import { MINUTE } from '../../../simulation/domain/units.ts';
-import { capitalizeFirst } from '../../risks/model/page/wording.ts';
 import { designPhraseOf } from './alternatives.ts';
 import { outcomeTimeText, FAILURE_PHRASES, lostWorkText } from './cell-text.ts';
 import { bestOf, type DesignColumn, type Recommendation } from './recommend.ts';

@@ -32,7 +32,7 @@ import { AssumedNote, OutageLine } from './outage-line.tsx';
 import { Bills } from './prices.tsx';
 import { Questions } from './questions.tsx';
 import { QuoteInput } from './quote-input.tsx';
-import { Option, Presets, TargetSelect } from './target-controls.tsx';
+import { Option, Presets, TargetSelect } from '../../risks/views/targets/target-controls.tsx';
 import { useAsking, type Asking } from './use-asking.ts';
 import { useDesignAction, type OpenDesign } from './use-design-action.ts';
 import { Verdict } from './verdict.tsx';

@@ -1,7 +1,7 @@
 /** The single-column layout of the Cost table: the recommended design first, then the targets, then the other designs. */
 import { TARGET_LABELS } from '../../../simulation/domain/targets/stored-targets.ts';
 import type { DesignColumn, Recommendation } from '../model/recommend.ts';
-import { TARGET_ROW_LABELS, TARGET_ROWS, TARGET_NAMES } from '../../../simulation/domain/targets/targets.ts';
+import { TARGET_ROW_LABELS, TARGET_ROWS, FIRST_TARGETS } from '../../../simulation/domain/targets/targets.ts';
 import {
   DesignName,
   DesignPrice,
@@ -48,7 +48,7 @@ export function DesignCards(props: CardsProps) {
         <div className="design-corner">
           <b>{controls.title}</b>
           {controls.presets}
-          {TARGET_NAMES.map((name) => (
+          {FIRST_TARGETS.map((name) => (
             <div key={name} className="design-target">
               {TARGET_LABELS[name]} {controls.target(name)}
             </div>

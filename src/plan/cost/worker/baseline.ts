@@ -18,6 +18,7 @@ import { ownNamesIn } from './own-names.ts';
 import { ownedPart } from './owned.ts';
 import { spaceMB } from './sizing.ts';
 import { assumes, isProposed, obsoleteIn, writtenOffIn } from './invented.ts';
+import { onLocalDisks } from '../../risks/worker/imported.ts';
 
 export type Baseline = {
   open: Design;
@@ -57,14 +58,6 @@ export type Baseline = {
  * label.
  */
 export const rowName = (cluster: string): string => cluster || 'Single hosts';
-
-/** The machines that have a file on the disks of their host, although the import simulates them on an array. */
-export const onLocalDisks = (imported: Pick<ImportFindings, 'evidence'> | undefined): Set<string> =>
-  new Set(
-    imported?.evidence.flatMap(({ topic, vms = [] }) =>
-      topic === 'local-only' || topic === 'local-disk' ? vms : [],
-    ),
-  );
 
 const spaceIn = (world: World, imported: ImportFindings | undefined): number =>
   spaceMB(machinesIn(world, imported).flat());

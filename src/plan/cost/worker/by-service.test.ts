@@ -5,7 +5,7 @@ import { MINUTE } from '../../../simulation/domain/units.ts';
 import { createEngine } from '../../../simulation/engine/engine.ts';
 import { productDatacenter } from '../../../testing/datacenters/product-datacenters.ts';
 import { once } from '../../../testing/once.ts';
-import { cellAt, tableOf } from '../../continuity/worker/testing/tables.ts';
+import { cellAt, tableOf } from '../../risks/worker/table/testing/tables.ts';
 import { noteText } from '../model/cell-text.ts';
 import { outcomeCellsOf } from '../model/judge.ts';
 import { recommend } from '../model/recommend.ts';
@@ -14,7 +14,6 @@ import { closesSite, NO_WAY_BACK } from '../model/table.ts';
 import { costVerdictOf } from '../model/text.ts';
 import { outcomesIn } from './outcomes.ts';
 import { playedIn } from './testing/tables.ts';
-import { targetPageOf } from '../../risks/model/page/target-page.ts';
 
 const WHOLESALER = productDatacenter('wholesaler');
 const { targets } = PRESETS.standard;
@@ -52,18 +51,6 @@ describe('given the wholesaler', () => {
         expect({ name, failure, agrees }).toEqual({ name, failure, agrees: true });
       }
     }
-  });
-
-  it('then Risks leaves the verdict and the fixes for storage and the site to Continuity', () => {
-    const { sentence, aims } = targetPageOf(decisionFor(WHOLESALER));
-    expect(sentence).toBe(
-      'If a host or a switch fails, or hosts are patched, every service meets its target.',
-    );
-    const left = aims.filter(({ isLeft }) => isLeft);
-    expect(Object.fromEntries(left.map(({ tile, offer }) => [tile.id, [tile.note, offer]]))).toEqual({
-      array: ['See Continuity', null],
-      site: ['See Continuity', null],
-    });
   });
 
   it('when only Picking has a target, then it decides the lost site, which the preset accepts for the others', () => {

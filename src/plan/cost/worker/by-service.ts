@@ -23,9 +23,9 @@ const withEach = (
 ): FailureOutcome => {
   const services = listedIn(world)
     .filter(({ role }) => !role)
-    .map(({ name, downtimeMinutes, lostWorkMinutes }): ServiceOutcome => {
+    .map(({ name, downtimeMinutes, disasterMinutes, lostWorkMinutes }): ServiceOutcome => {
       const { services: _, ...outcome } = of(name);
-      return { name, downtimeMinutes, lostWorkMinutes, outcome };
+      return { name, downtimeMinutes, disasterMinutes, lostWorkMinutes, outcome };
     });
   return services.length > 0 ? { ...whole, services } : whole;
 };

@@ -19,12 +19,13 @@ import { applyChange } from '../../../simulation/what-if/changes/apply.ts';
 import type { OpenedDatacenter } from '../../risks/worker/setup.ts';
 import { fewerHosts } from './fewer-hosts.ts';
 import { withOrderedMemory, memoryToShrink, withMemory } from './ordered-memory.ts';
-import { playing, singleLinksIn } from './outcomes.ts';
+import { playing } from './outcomes.ts';
 import { exceededIn, loadsIn, usageOf } from './limits.ts';
 import { moreNodes } from '../../risks/model/risk-text.ts';
 import { can } from '../../../simulation/domain/versions/versions.ts';
 import { versionIn } from '../../../simulation/engine/business/figures/figures.ts';
 import { LIMITS } from '../../../simulation/scenario/limits.ts';
+import { singleLinksIn } from '../../risks/worker/imported.ts';
 
 /** Merges candidates, keeping each change's highest count. A replica site copies the hosts, so it comes last. */
 const joined = (fixCandidates: readonly FixCandidate[]): FixCandidate => {

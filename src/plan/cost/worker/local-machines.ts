@@ -12,8 +12,8 @@ import type { Regrouping } from '../model/table.ts';
 import type { ImportFindings } from '../../risks/model/analysis.ts';
 import type { FixCandidate } from '../../../simulation/domain/replay/applied-change.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
-import { onLocalDisks } from './baseline.ts';
 import { spaceMB } from './sizing.ts';
+import { onLocalDisks } from '../../risks/worker/imported.ts';
 
 /** The clusters that have running machines, all of them on local disks. */
 export const localClustersIn = (

@@ -3,8 +3,12 @@
 import type { FailureOutcome } from '../model/table.ts';
 import type { Analysis, CaseCell, ImportFindings } from '../../risks/model/analysis.ts';
 import { verdictScopeOf } from '../../risks/model/gaps.ts';
-import { fitsByUse, verdictOnVmware, withEnoughMemory } from '../../risks/model/verdicts/on-vmware.ts';
-import { MINUTE } from '../../../simulation/domain/units.ts';
+import {
+  fitsByUse,
+  verdictOnVmware,
+  withEnoughMemory,
+  HA_RESTART_MS,
+} from '../../risks/model/verdicts/on-vmware.ts';
 import { capacitiesIn } from '../../risks/worker/capacity.ts';
 import type { Testbed } from '../../risks/worker/testbed.ts';
 
@@ -24,9 +28,6 @@ export const analysisOf = (imported: ImportFindings, played: readonly Shown[] = 
   weakPoints: [],
   isComplete: false,
 });
-
-/** Our assumption for a restart by VMware HA where no machine restarts on Hyper-V: about as long as those take. */
-const RESTART_MS = 6 * MINUTE;
 
 /** In a drain, a machine that no evidence binds to its host stays only for lack of memory. */
 const drained = (cell: CaseCell): CaseCell => {
@@ -55,7 +56,7 @@ export const verdictsOnVmware = (testbed: Testbed, played: readonly Shown[]) => 
     Math.max(
       0,
       ...automatic.map(({ cell }) => cell.machines.reduce((max, it) => Math.max(max, it.downtimeMs ?? 0), 0)),
-    ) || RESTART_MS;
+    ) || HA_RESTART_MS;
   return evidence.flatMap((today) => {
     const own = automatic.filter(
       ({ failure }) => today.topic === 'vmware' && failure.cluster === today.cluster,

@@ -4,7 +4,6 @@
  */
 
 import { vmsLackingCapacity } from '../../../simulation/domain/import/evidence.ts';
-import type { ImportEvidence } from '../../../simulation/domain/import/evidence.ts';
 import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
 import { figureMs } from '../../../simulation/domain/business-figures/figures.ts';
 import type { FigureName } from '../../../simulation/domain/business-figures/money.ts';
@@ -19,9 +18,8 @@ import { figuresIn } from '../../../simulation/engine/business/figures/figures.t
 import { copy } from '../../../simulation/engine/kernel/copy.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { formatPercent } from '../../../lib/format/format.ts';
-import type { Origins } from '../../risks/worker/imported.ts';
+import { type Origins, onLocalDisks, singleLinksIn, runsVmware } from '../../risks/worker/imported.ts';
 import { Testbed } from '../../risks/worker/testbed.ts';
-import { onLocalDisks } from './baseline.ts';
 import { assumes } from './invented.ts';
 import { casesOf, isOfLocalDisks } from './cases.ts';
 import { attackOutcome, ofUnsimulatedDisks, withLostData } from './destruction.ts';
@@ -160,20 +158,6 @@ export const gapsIn = ({ clusters }: World, imported: ImportFindings | undefined
   imported
     ? Object.values(clusters).flatMap(({ name }) => blindSpots(verdictScopeOf(analysisOf(imported), name)))
     : [];
-
-const runsVmware = (imported: ImportFindings | undefined, cluster: string | undefined): boolean =>
-  imported?.evidence.some((it) => it.topic === 'vmware' && it.cluster === cluster) === true;
-
-/**
- * Returns the imported adapters and paths that have no spare, and whose loss cannot be played. A simulated host has
- * only one virtual switch, and Hyper-V reaches storage through another node, which VMware does not.
- */
-export const singleLinksIn = (imported: ImportFindings | undefined): ImportEvidence[] =>
-  (imported?.evidence ?? []).filter((it) =>
-    it.topic === 'one-uplink'
-      ? it.vms && it.count === 1
-      : ['one-path', 'dead-path'].includes(it.topic) && it.count === 1 && runsVmware(imported, it.cluster),
-  );
 
 const singleLinkOutcomes = ({ world, imported }: Testbed, isOnVmware: boolean): FailureOutcome[] =>
   singleLinksIn(imported).flatMap(({ topic, hosts = [], vms }) => {

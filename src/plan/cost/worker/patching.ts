@@ -2,16 +2,13 @@
 
 import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
 import type { Host } from '../../../simulation/domain/records/hardware.ts';
-import type { Vm } from '../../../simulation/domain/records/virtual-machines.ts';
 import { DAY, SECOND } from '../../../simulation/domain/units.ts';
-import type { FailureCase, CaseCell, DownReason } from '../../risks/model/analysis.ts';
+import type { FailureCase, CaseCell } from '../../risks/model/analysis.ts';
 import { accepts } from '../../../simulation/engine/answers/offers/refusal.ts';
-import { offersWhatItUses } from '../../../simulation/engine/hyperv/processors.ts';
-import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 import { Branch } from '../../risks/worker/branch.ts';
 import { withCauses } from '../../risks/worker/imported.ts';
-import { isHighlyAvailable } from '../../risks/worker/reasons.ts';
+import { isHighlyAvailable, unmovedReasonsOf } from '../../../simulation/replay/play/failures/reasons.ts';
 import { clusterNameOf } from '../../risks/worker/single-cases.ts';
 import type { Testbed } from '../../risks/worker/testbed.ts';
 
@@ -35,31 +32,6 @@ const empty = (branch: Branch, { id, name, node, esx, vms }: Host): void => {
     runWhile(() => world.vms[vm].job !== null);
   }
   runWhile(() => branch.gapsAfter(world.now).some(({ of }) => vms.some((vm) => vm === of)));
-};
-
-const REASONS = {
-  notClustered: 'They are in no cluster.',
-  otherProcessors: 'Another node lacks processor features that they use.',
-  noOwner: 'No other node can take them.',
-};
-
-/**
- * Returns why machines cannot leave the host. Lack of memory and lack of a possible owner are not distinguished,
- * because the host failure shows which it is.
- */
-const reasonsFor = (world: World, host: Host, staying: readonly Vm[]): DownReason[] => {
-  const others = Object.values(world.hosts).filter((it) => it.cluster === host.cluster && it.id !== host.id);
-  const kindOf = (vm: Vm): keyof typeof REASONS => {
-    if (!isHighlyAvailable(world, vm)) return 'notClustered';
-    return others.every((it) => offersWhatItUses(it, vm)) ? 'noOwner' : 'otherProcessors';
-  };
-  return Array.from(Map.groupBy(staying, kindOf), ([kind, vms]) => ({
-    kind,
-    label: 'Cannot move',
-    text: REASONS[kind],
-    vms: vms.map(({ name }) => name),
-    isHighlyAvailable: kind !== 'notClustered',
-  }));
 };
 
 /**
@@ -108,7 +80,7 @@ export const patch = (
       endsAt: world.now,
       machines,
       applications: [],
-      reasons: withCauses(reasonsFor(before, host, staying), imported?.evidence ?? [], failure),
+      reasons: withCauses(unmovedReasonsOf(before, host, staying), imported?.evidence ?? [], failure),
       remark: null,
       caveats: [],
     },

@@ -19,7 +19,6 @@ import {
   type Targets,
 } from '../../../simulation/domain/targets/targets.ts';
 import { decisionOf, costVerdictOf } from '../model/text.ts';
-import { targetPageOf } from '../../risks/model/page/target-page.ts';
 import { restoreEngine } from '../../../simulation/engine/engine.ts';
 import { keyedRandomSequence } from '../../../simulation/engine/kernel/random.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
@@ -155,12 +154,7 @@ describe.each(SEEDS)('the designs for the random datacenter %s', (seed) => {
       for (const { targets, alreadyOwned } of alike) {
         const result = recommend({ ...after, designs }, { targets, alreadyOwned });
         const { now, perYear } = result.yours.bill;
-        expect([id, targetPageOf(result).label.figure, now, perYear]).toEqual([
-          id,
-          'Targets met',
-          bill.now,
-          bill.perYear,
-        ]);
+        expect([id, result.yours.missed, now, perYear]).toEqual([id, [], bill.now, bill.perYear]);
       }
     }
   });

@@ -4,7 +4,6 @@ import { clusterTable } from '../model/cluster-text.ts';
 import { bestOf, recommend } from '../model/recommend.ts';
 import { PRESETS } from '../../../simulation/domain/targets/targets.ts';
 import { decisionOf, costVerdictOf } from '../model/text.ts';
-import { targetPageOf } from '../../risks/model/page/target-page.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 import { csv, designOf, rvtools } from '../../risks/worker/testing/inventories.ts';
 import { alike, measured } from '../../risks/worker/testing/measured.ts';
@@ -56,7 +55,6 @@ it('given hosts that report the sums of missing machines, then the proposal cove
     memory: { share: expect.closeTo(120 / 256, 1) as number, isAssumed: true },
     processors: { share: expect.closeTo(0.6) as number, isAssumed: false },
   });
-  expect(targetPageOf(result).sentence).toMatch(/meet all targets, with estimated sizes/);
 });
 
 it.each([

@@ -5,7 +5,6 @@ import { evidenceAfter } from '../model/platforms.ts';
 import { recommend, type DesignColumn } from '../model/recommend.ts';
 import { PRESETS } from '../../../simulation/domain/targets/targets.ts';
 import { alsoTestedLines } from '../model/remaining.ts';
-import { targetPageOf } from '../../risks/model/page/target-page.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 import { csv, designOf } from '../../risks/worker/testing/inventories.ts';
 import { pricedIn, playedIn } from './testing/tables.ts';
@@ -80,7 +79,6 @@ it.each(eachNth(3, BESIDE_CLUSTER))(
     );
     const result = recommend(table, { targets: PRESETS.standard.targets, alreadyOwned: true });
     expect(alsoTestedLines(result.recommended!, result).join()).toContain('Clustering our hardware');
-    expect(targetPageOf(result).detail).toMatch(/^Single hosts need a cluster/);
   },
 );
 

@@ -1,7 +1,8 @@
 /** Advice for risks that no change from the catalog removes. None of the advice is simulated. */
 import { listed } from '../../../simulation/domain/text/listed.ts';
 import { sentences } from '../../../simulation/domain/diagnosis/wording.ts';
-import type { FailureCase, DownReason } from './analysis.ts';
+import type { FailureCase } from './analysis.ts';
+import type { DownReason } from '../../../simulation/domain/failures/outcome.ts';
 
 const MORE_CAPACITY = 'More or larger hosts would help, or fewer running virtual machines.';
 

@@ -4,7 +4,7 @@
  */
 import type { NamesInFiles } from '../../../simulation/domain/import/names-in-files.ts';
 import type { Assumption, AssumptionTopic } from '../../../simulation/domain/import/assumptions.ts';
-import type { ImportEvidence, EvidenceTopic } from '../../../simulation/domain/import/evidence.ts';
+import type { ImportEvidence } from '../../../simulation/domain/import/evidence.ts';
 import type { SavedHistory } from '../../../simulation/domain/replay/comparison.ts';
 import type { Fault, FaultKind } from '../../../simulation/domain/faults.ts';
 import type { HostId } from '../../../simulation/domain/ids.ts';
@@ -15,6 +15,7 @@ import type { CopyLoss } from '../../../simulation/domain/array-replication/loss
 import type { SimMs } from '../../../simulation/domain/units.ts';
 import type { AppliedChange, FixCandidate } from '../../../simulation/domain/replay/applied-change.ts';
 import type { DisasterRecovery } from './recovery.ts';
+import type { DownReason } from '../../../simulation/domain/failures/outcome.ts';
 
 /** In the order in which they are played and listed. */
 export const CASE_KINDS = [
@@ -60,19 +61,6 @@ export type CaseStep = { at: SimMs } & (
 /** `downtimeMs` counts from the failure; null: the item stays down. */
 export type DownedItem = { name: string; downtimeMs: SimMs | null };
 export type DownedMachine = DownedItem & { isHighlyAvailable: boolean };
-
-/**
- * An entry of the engine's diagnosis. `kind` is that of its blocker or obstacle, or what its stopped cluster lacks.
- * `label` says it in a word or two. `causes`: the evidence of an import that explains it.
- */
-export type DownReason = {
-  kind: string;
-  label: string;
-  text: string;
-  vms: string[];
-  isHighlyAvailable: boolean;
-  causes?: EvidenceTopic[];
-};
 
 /**
  * `down`: a highly available virtual machine or the application of a guest cluster stays down. `unprotected`: only virtual

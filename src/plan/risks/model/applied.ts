@@ -15,7 +15,10 @@ const answerTexts = ({ fixes = [] }: AppliedChange): string[] =>
 export type AppliedList = { title: string; items: string[] };
 
 /** Lists the changes, then the answers, each in the order in which they were applied. Empty lists are left out. */
-export const appliedLists = ({ applied = [], imported }: Survey): AppliedList[] =>
+export const appliedLists = ({
+  applied = [],
+  imported,
+}: Pick<Survey, 'applied' | 'imported'>): AppliedList[] =>
   [
     {
       title: imported ? 'Changes that were only tried here, not in your files' : 'Applied changes',

@@ -13,12 +13,11 @@ import {
 } from './analysis.ts';
 import { hostVerdictOf, hostVerdictText, partlyPlayedText } from './host-verdict.ts';
 import { caseOriginOf } from './origins.ts';
-import { capitalizeFirst } from './page/wording.ts';
 import { isMadeUp } from '../../inventory-facts/model/in-risks.ts';
 import { lostDisksText, anyOf, machinesCount } from './text.ts';
 import { changedText, verdictsOf, verdictText } from './verdicts.ts';
 import { losesAnything } from '../../../simulation/domain/array-replication/loss.ts';
-import { listed } from '../../../simulation/domain/text/listed.ts';
+import { listed, capitalizeFirst } from '../../../simulation/domain/text/listed.ts';
 
 const isLoss = ({ verdict }: CaseCell): boolean => ['down', 'unprotected', 'losesDisks'].includes(verdict);
 

@@ -1,8 +1,9 @@
 /** Whether the result of a failure follows from the files of an import, from the user's answers, or from an assumption. */
 import type { Assumption, AssumptionTopic } from '../../../simulation/domain/import/assumptions.ts';
 import type { ImportEvidence, EvidenceTopic } from '../../../simulation/domain/import/evidence.ts';
-import type { FailureCase, CaseKind, ResultOrigin, DownReason, Survey, Risk } from './analysis.ts';
+import type { FailureCase, CaseKind, ResultOrigin, Survey, Risk } from './analysis.ts';
 import { isTried } from '../../../simulation/domain/replay/applied-change.ts';
+import type { DownReason } from '../../../simulation/domain/failures/outcome.ts';
 
 /** The assumptions that can reverse the verdict on the loss of a host. The others change only the duration. */
 const OF_HOSTS: readonly AssumptionTopic[] = [

@@ -137,10 +137,10 @@ const verb = (names: readonly string[], one: string, several: string): string =>
  * Summarizes all verdicts. For a cluster with two, the first counts, and the second is added if it is worse for any
  * cluster.
  */
-export const verdictsSummary = (analysis: Analysis, verdicts = verdictsOf(analysis)): string => {
+export const verdictSentences = (analysis: Analysis, verdicts = verdictsOf(analysis)): string[] => {
   const hosts = analysis.cases.filter(({ kind }) => kind === 'host').length;
   const played = playedOf(analysis, ({ kind }) => kind === 'host').length;
-  if (played < hosts) return playedText(played, hosts);
+  if (played < hosts) return [playedText(played, hosts)];
   const first = Array.from(Map.groupBy(verdicts, ({ cluster }) => cluster).values(), ([one]) => one);
   const clusters = first.filter(({ cluster }) => cluster !== null);
   const overloaded = new Set(marginsOf(analysis).flatMap((it) => (isOverloaded(it) ? it.cluster : [])));
@@ -184,7 +184,7 @@ export const verdictsSummary = (analysis: Analysis, verdicts = verdictsOf(analys
       : [],
   );
   const isWorse = lostOnHyperV.some((it) => it.survives !== false || it.isOnlyShort);
-  return sentences(
+  return [
     no.length > 0 && `${verb(no, 'does', 'do')} not survive the loss of a host.`,
     short.length > 0 && `${verb(short, 'is', 'are')} short of memory after the loss of a host.`,
     slow.length > 0 &&
@@ -199,5 +199,8 @@ export const verdictsSummary = (analysis: Analysis, verdicts = verdictsOf(analys
     clusters.length === 0 && 'The files have no cluster, so nothing fails over.',
     no.length + short.length === 0 && weak.length > 0 && `The files show ${weak.join('; ')}.`,
     changedText(analysis),
-  );
+  ].flatMap((text) => text || []);
 };
+
+export const verdictsSummary = (analysis: Analysis, verdicts?: ClusterVerdict[]): string =>
+  sentences(...verdictSentences(analysis, verdicts));

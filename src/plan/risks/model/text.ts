@@ -12,8 +12,9 @@ import {
   type FailureCase,
   type CaseKind,
 } from './analysis.ts';
-import type { CaseCell, DownedItem, ManualFailover, DownReason, CaseVerdict } from './analysis.ts';
+import type { CaseCell, DownedItem, ManualFailover, CaseVerdict } from './analysis.ts';
 import { recoveryText } from './recovery.ts';
+import type { DownReason } from '../../../simulation/domain/failures/outcome.ts';
 
 export const KIND_LABELS: Record<CaseKind, string> = {
   host: 'Host',

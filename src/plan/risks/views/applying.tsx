@@ -70,7 +70,13 @@ export function Applied({ survey }: { survey: Survey }) {
 }
 
 /** Shows the last applied change in the page's bar. All failures has the full lists. */
-export function LastApplied({ survey, applying }: { survey: Survey; applying: FixControls }) {
+export function LastApplied({
+  survey,
+  applying,
+}: {
+  survey: Pick<Survey, 'applied'>;
+  applying: FixControls;
+}) {
   const last = survey.applied?.at(-1);
   return (
     last && (

@@ -4,8 +4,6 @@ import { useStore as useValueOf } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { useAnswer } from '../../../console/api-hooks/use-current.ts';
 import { LinkButton } from '../../../console/ui/controls/link-button.tsx';
-import { notPricedIn } from '../../../simulation/domain/business-figures/not-priced.ts';
-import type { Recommendation } from '../../cost/model/recommend.ts';
 import type { RisksJob } from '../model/analysis.ts';
 import type { FixCandidate } from '../../../simulation/domain/replay/applied-change.ts';
 import { priceLabels, fixCandidatesIn } from '../model/prices.ts';
@@ -41,27 +39,10 @@ const price = async (asked: PriceQueryBase, keys: readonly string[], ask: Reques
   pricing.setState(({ known }) => ({ known: { ...known, ...found }, isAsking: false }));
 };
 
-/** Returns the prices of the fixes that Cost has already priced as designs. */
-const billedIn = ({ all, excluded, yours, currency, years }: Recommendation): Known =>
-  Object.fromEntries(
-    [...all, ...excluded].flatMap(({ design: { source, staysOnVmware }, bill }) => {
-      if (source.kind !== 'fixed' || source.scenario || staysOnVmware) return [];
-      const value = {
-        currency,
-        years,
-        price: bill.total - yours.bill.total,
-        // Cost tries processor compatibility only on a version that has it.
-        caveats: notPricedIn(source.trial.changes.filter(({ kind }) => kind !== 'processorCompatibility')),
-      };
-      return [[JSON.stringify(source.trial), value]];
-    }),
-  );
-
 /** Returns the known prices, and requests all missing ones together, from one worker at a time. */
 export const usePrices = (
   { result }: AnalysisRun,
   ask: RequestPrices,
-  decision?: Recommendation,
 ): { known: Known; isComplete: boolean } => {
   const alreadyOwned = useAnswer('targets').data?.alreadyOwned;
   const job = alreadyOwned === undefined ? undefined : result?.job;
@@ -73,13 +54,12 @@ export const usePrices = (
   useEffect(() => {
     if (job && open.length > 0 && !isAsking) void price({ job, alreadyOwned }, open, ask);
   }, [job, alreadyOwned, open, isAsking, ask]);
-  return { known: { ...known, ...(decision && billedIn(decision)) }, isComplete: open.length === 0 };
+  return { known, isComplete: open.length === 0 };
 };
 
 export const PricesContext = createContext<Known>({});
 
-/** `isShort` is for the card, which has no room for several caveats, and shows no amount without them. */
-export function Price({ trial, isShort = false }: { trial: FixCandidate; isShort?: boolean }) {
+export function Price({ trial }: { trial: FixCandidate }) {
   const value = use(PricesContext)[JSON.stringify(trial)];
   if (value && 'reason' in value)
     return (
@@ -90,12 +70,6 @@ export function Price({ trial, isShort = false }: { trial: FixCandidate; isShort
     );
   const { cost, rest } =
     value === undefined ? { cost: '', rest: 'Calculating the price…' } : priceLabels(value);
-  if (isShort && value && value.caveats.length > 1)
-    return (
-      <p className="risks-price" title={`${cost} ${rest}`}>
-        Partly priced: see All failures.
-      </p>
-    );
   return (
     <p className="risks-price" aria-busy={value === undefined}>
       <b>{cost}</b> <span>{rest}</span>

@@ -18,12 +18,17 @@ import type { FixCallbacks } from './applying.tsx';
 import { riskListOf } from './csv.ts';
 import type { Watch } from '../../../lib/watch.ts';
 import { RisksView } from './risks-view.tsx';
+import type { Scenario } from '../../../simulation/domain/scenario.ts';
+import { once } from '../../../testing/once.ts';
+import { tableOf } from '../worker/table/testing/tables.ts';
+import { startDraft } from '../../../console/datacenters/drafts.ts';
 
 afterEach(cleanup);
 
 /** Three nodes without a witness: any one may fail, and no two. */
 const SHAPE = { nodes: 3, vmsPerNode: 1, quorumModel: 'NM' } as const;
-const saved = savedAtStart({ ...datacenter(SHAPE), assumptions: [{ topic: 'witness' }] });
+const SETUP: Scenario = { ...datacenter(SHAPE), assumptions: [{ topic: 'witness' }] };
+const saved = savedAtStart(SETUP);
 const ANALYSIS = analyze({ saved });
 
 /** Returns the console, and a function that shows the view in it. */
@@ -49,7 +54,18 @@ const opened = (
         facts={null}
         onImport={() => {}}
         askPrices={askPrices}
-        designs={{ targets: null, decision: undefined, error: null }}
+        source={{
+          readSetup: async () => SETUP,
+          play: async () => once('table of the view', () => tableOf(SETUP)),
+          startDraft,
+        }}
+        tab={null}
+        onTab={() => {}}
+        onSetup={() => {}}
+        onAgenda={() => {}}
+        onPresent={() => {}}
+        drawWatched={() => null}
+        drawFigures={() => null}
         validation={null}
         map={() => null}
         dialog={({ failure }) => <p>Watching {failure.subject}</p>}
@@ -67,12 +83,11 @@ const press = (...keys: string[]) => {
 
 it('given a result, then each verdict has its words and caveats, and the keys lead to a cell and play it', async () => {
   opened(async () => ANALYSIS).showView();
-  await screen.findByRole('heading', { name: /^CLUSTER1 survives the loss of any one host/ });
+  await screen.findByRole('heading', { name: /^CLUSTER1 survives the loss of a host/ });
   await unfold(/^All \d+/);
   expect(screen.getByLabelText('Watch it: Loss of NODE1').closest('tr')!.textContent).toMatch(
     /Recovers \(on assumptions\)VM01 is down for/,
   );
-  await unfold(/^Pairs of hosts/);
   const grid = screen.getByRole('grid', { name: /^One host in maintenance/ });
   const stops = grid.querySelectorAll<HTMLElement>('[tabindex="0"]');
   expect(stops).toHaveLength(1);
@@ -92,6 +107,7 @@ it('given a question and a remedy, when each is chosen, then its change is appli
     async () => ANALYSIS,
     async (candidate) => ({ run: trials.push(candidate) + 100 }),
   ).showView();
+  await unfold(/^Checked and assumed/);
   fireEvent.click(await screen.findByLabelText('No: Does the cluster have a working witness?'));
   await expect.poll(() => trials.length).toBe(1);
   expect(trials[0].fixes).toEqual([{ kind: 'answer', assumption: { topic: 'witness' }, isYes: false }]);
@@ -109,6 +125,7 @@ it('given a fix that is being applied, then the bar says so', async () => {
     async () => ANALYSIS,
     () => promise,
   ).showView();
+  await unfold(/^Checked and assumed/);
   fireEvent.click(await screen.findByLabelText('No: Does the cluster have a working witness?'));
   await screen.findByText('Changing the datacenter…');
   resolve({ run: 101 });
@@ -137,7 +154,7 @@ it('given a run that has paused in another view, when it is canceled, then its c
     return new Promise((resolve) => signal!.addEventListener('abort', () => resolve(begun)));
   });
   const { unmount } = showView();
-  await screen.findByRole('button', { name: /^One host fails Playing… 1 of 3 played/ });
+  await screen.findByRole('button', { name: /^All \d+/ });
   const seen = await watch.whenSeen!();
   unmount();
   await expect.poll(() => seen.aborted).toBe(true);
@@ -145,7 +162,8 @@ it('given a run that has paused in another view, when it is canceled, then its c
   expect((await watch.whenSeen!()).aborted).toBe(false);
   fireEvent.click(await screen.findByRole('button', { name: 'More' }));
   fireEvent.click(await screen.findByRole('menuitem', { name: 'Cancel' }));
-  await screen.findByRole('heading', { name: /^The loss of 1 of 3\shosts has been played/ });
+  await unfold(/^All \d+/);
+  await screen.findByText(/then canceled/);
   expect([runs, screen.queryByText(/has changed since/)]).toEqual([1, null]);
   kill(engine, 'NODE2');
   show();
@@ -161,7 +179,7 @@ it('given a dead path that an import found, when it begins after the analysis, t
     imported: { ...ANALYSIS.imported!, evidence },
   }));
   showView();
-  await screen.findByText(/failures played/);
+  await unfold(/^All \d+/);
   expect(
     engine.order('injectFault', { fault: { kind: 'storagePathLoss', host: 'host:1', path: 'active' } }).ok,
   ).toBe(true);
@@ -172,7 +190,7 @@ it('given a dead path that an import found, when it begins after the analysis, t
   show();
   screen.getByText(/has changed since/);
   screen.getByText('This analysis is outdated');
-  expect(screen.queryByText(/survives/i)).toBeNull();
+  expect(screen.queryByText(/failures played/)).toBeNull();
 });
 
 it('given prices that fail, then a fix says why, and gets its price when it is tried again', async () => {
@@ -197,8 +215,7 @@ it('given a large cluster, then a calculated pair has another sign than a played
   const place = analysis.cases.findIndex(({ kind }) => kind === 'pair');
   const cells = analysis.cells.with(place, { ...analysis.cells[place]!, isCalculated: true });
   opened(async () => ({ ...analysis, cells })).showView();
-  await screen.findByText(/failures played/);
-  await unfold(/^Pairs of hosts/);
+  await unfold(/^All \d+/);
   const signOf = (pair: RegExp) => screen.getAllByLabelText(pair)[0].textContent;
   expect([signOf(/^Loss of NODE1 and NODE2: /), signOf(/^Loss of NODE1 and NODE3: /)]).toEqual(['=', '•']);
   screen.getByText('Recovers: calculated, not played');
@@ -210,6 +227,7 @@ it('given a drill with hidden faults, then nothing is played until it is finishe
   showView();
   screen.getByText('Hidden until the drill is finished');
   show();
+  await unfold(/^All failures/);
   await screen.findByText('The worker ran out of memory.');
   expect(screen.getByRole('button', { name: 'Find the weak points' })).toBeDefined();
 });

@@ -1,27 +1,20 @@
-/** The view Plan, Risks: which failures the datacenter survives, and which fixes would cover the others. */
-import type { ReactNode } from 'react';
-import type { Designs } from '../../cost/views/use-designs.ts';
-import { comparesYours } from '../../cost/model/recommend.ts';
-import { costVerdictOf } from '../../cost/model/text.ts';
+/** The view Plan, Risks: what each failure does to each service, why, and what helps. */
+import { useState, type ReactNode } from 'react';
 import { HIDDEN } from '../../../simulation/domain/terms/hidden.ts';
-import type { Analysis, FindRisks } from '../model/analysis.ts';
+import type { FindRisks } from '../model/analysis.ts';
 import { risksHeadlineOf } from '../model/headline.ts';
-import { targetPageOf, WAITING_PAGE } from '../model/page/target-page.ts';
 import type { RequestPrices } from '../model/prices.ts';
-import { verdictsSummary } from '../model/summary.ts';
-import { analysisProgressOf } from '../model/text.ts';
 import type { Fold } from '../../components/plan-page/folds.tsx';
 import { useImportAgain } from '../../components/plan-page/import-again.ts';
 import { PlanPage } from '../../components/plan-page/plan-page.tsx';
 import { formatQuantity } from '../../../lib/format/format.ts';
-import { useDatacenter, DatacenterProvider } from '../../../console/store/hooks.tsx';
+import { useDatacenter } from '../../../console/store/hooks.tsx';
 import type { Action } from '../../../console/ui/menus/action.ts';
 import { saveList } from '../../../console/ui/grid/grid-export.ts';
 import { StatusBadge } from '../../../console/ui/controls/status-badge.tsx';
 import type { ViewProps } from '../../../console/ui/layout/view-props.ts';
-import type { MarkedMapProps } from '../../components/risk-marks/marks.ts';
-import { LastApplied, useApplying, type FixCallbacks } from './applying.tsx';
-import { RiskBoard } from './board.tsx';
+import type { MarkedMapProps } from './marked-map/marks.ts';
+import { LastApplied, useApplying, type FixCallbacks, type FixControls } from './applying.tsx';
 import { riskListOf } from './csv.ts';
 import { AllFailures, Analyzed, CheckedAndAssumed, Pairs, ValidationLinks } from './details.tsx';
 import { NoResult } from './no-result.tsx';
@@ -30,35 +23,44 @@ import { Status } from './status.tsx';
 import { useAnalysis, type AnalysisRun } from './use-analysis.ts';
 import { useWatching, type DrawWatched } from './use-watching.tsx';
 import { SupportEnd } from '../../components/plan-page/support-end.tsx';
+import { lazyComponent } from '../../../console/ui/loading/lazy.tsx';
+import type { PlayedTable } from '../model/table/to-present.ts';
+import { type Strike, FAILURE_KINDS } from '../../../simulation/domain/failures/strike.ts';
+import { type TableSource, type TableRun, useRiskTable } from './table/use-table.ts';
+import type { SetupStart } from '../../../console/features/setup/editor.ts';
+import type { RiskTable } from '../model/table/table.ts';
+import type { WatchFailure } from './risk-list.tsx';
+import { Assumptions } from './table/fold-contents.tsx';
+import { ProgressBar } from '../../../console/ui/controls/progress-bar.tsx';
+import { columnsIn, hasAllColumns } from '../model/table/columns.ts';
+import { Button } from '../../../console/ui/controls/button.tsx';
+import { Board } from './table/board.tsx';
+import { strikeTab } from './table/strike-address.ts';
+import { NoTable } from './table/no-table.tsx';
+import { DialogPart } from '../../../console/ui/loading/part.tsx';
+import { leadOf } from '../model/table/lead.ts';
 
-type RisksViewProps = Pick<ViewProps, 'goTo'> & {
+const TargetsDialog = lazyComponent(async () => (await import('./targets/targets-dialog.tsx')).TargetsDialog);
+
+export type WatchedStrikeProps = PlayedTable & { strike: Strike; from: string; onClose: () => void };
+
+type RisksViewProps = Pick<ViewProps, 'goTo' | 'tab' | 'onTab'> & {
+  source: TableSource;
   find: FindRisks;
   askPrices: RequestPrices;
   dialog: DrawWatched;
+  drawWatched: (props: WatchedStrikeProps) => ReactNode;
+  drawFigures: (onClose: () => void) => ReactNode;
   map: (props: MarkedMapProps) => ReactNode;
-  /** The validation warnings, for their collapsible section. */
+  /** The validation warnings, and the form with the facts of an import. */
   validation: ReactNode;
-  /** The comparison of designs from Cost. */
-  designs: Pick<Designs, 'targets' | 'decision' | 'error'>;
+  facts: ReactNode;
   changes?: FixCallbacks;
   onReport: () => void;
-  /** The form with the facts of an import. */
-  facts: ReactNode;
   onImport: () => void;
-};
-
-/** A placeholder while the workers start, so that the page has its layout from the first render. */
-const NOT_BEGUN: Analysis = {
-  at: 0,
-  startsAt: 0,
-  cases: [],
-  cells: [],
-  weakPoints: [],
-  machines: 0,
-  highlyAvailable: 0,
-  alreadyDown: [],
-  notes: [],
-  isComplete: false,
+  onSetup: (start: SetupStart) => void;
+  onAgenda: () => void;
+  onPresent: (played: PlayedTable) => void;
 };
 
 const useActions = ({ result, isRunning, isRedacted, isBegun, start, cancel }: AnalysisRun): Action[] => {
@@ -68,14 +70,14 @@ const useActions = ({ result, isRunning, isRedacted, isBegun, start, cancel }: A
       ? { id: 'run', label: 'Cancel', icon: 'stop', run: cancel }
       : {
           id: 'run',
-          label: isBegun ? 'Run again' : 'Run',
+          label: isBegun ? 'Play all failures again' : 'Play all failures',
           icon: 'refresh',
           disabled: isRedacted ? HIDDEN.anything : undefined,
           run: start,
         },
     {
       id: 'csv',
-      label: 'Save as CSV',
+      label: 'Save all failures as CSV',
       icon: 'export',
       disabled: result ? undefined : 'There is no result yet.',
       run: () => result && void saveList(riskListOf(name, result.analysis)),
@@ -89,86 +91,141 @@ const fold = (id: string, title: string, content: ReactNode): Fold => ({
   content: <div className="weak">{content}</div>,
 });
 
-export function RisksView(props: RisksViewProps) {
-  const { find, goTo, validation, changes, onReport, onImport } = props;
-  const run = useAnalysis(find);
-  const { result, analyzed, members, isRunning } = run;
-  const analysis = result?.analysis ?? NOT_BEGUN;
-  const survey = run.last?.analysis ?? NOT_BEGUN;
-  const applying = useApplying(changes, survey.applied !== undefined);
-  const { watch, dialog } = useWatching(run, props.dialog, applying);
-  const { targets, decision, error } = props.designs;
-  // Targets say nothing about hosts that an import has invented.
-  const isPlaceholder = targets && decision && !comparesYours(decision);
-  const targetPage =
-    !targets || error || isPlaceholder ? null : decision ? targetPageOf(decision) : WAITING_PAGE;
-  const prices = usePrices(run, props.askPrices, decision);
-  const hasMachines = useDatacenter(({ tables }) => tables.vms.size > 0);
-  const details = { analysis, isRunning, watch, applying };
-  const folds = [
+type FoldsInput = Pick<RisksViewProps, 'goTo' | 'facts' | 'validation'> & {
+  run: AnalysisRun;
+  table: RiskTable;
+  watch: WatchFailure;
+  applying: FixControls;
+  onFigures: () => void;
+};
+
+/** Unlike the table, the analysis is about the moment shown, with its faults. */
+const foldsOf = ({ run, table, goTo, facts, validation, onFigures, watch, applying }: FoldsInput): Fold[] => {
+  const details = run.result && { watch, applying, analysis: run.result.analysis, isRunning: run.isRunning };
+  const count = details?.analysis.cases.length ?? 0;
+  return [
     fold(
       'all',
-      analysis.cases.length > 1 ? `All ${formatQuantity(analysis.cases.length, 'failure')}` : 'All failures',
+      count > 1 ? `All ${formatQuantity(count, 'failure')}` : 'All failures',
+      details ? (
+        <>
+          <Status run={run} />
+          <Analyzed {...details} />
+          {!table.imported && !run.isRunning && <p>{risksHeadlineOf(details.analysis)}</p>}
+          {!table.imported && <SupportEnd />}
+          <AllFailures {...details} />
+          <h4>Pairs of hosts</h4>
+          <Pairs {...details} />
+        </>
+      ) : (
+        <NoResult run={run} hasMachines goTo={goTo} />
+      ),
+    ),
+    fold(
+      'assumed',
+      'Checked and assumed',
       <>
-        {result && <Analyzed {...details} />}
-        {!analysis.imported && <SupportEnd />}
-        <AllFailures {...details} />
+        {table.imported && details && <CheckedAndAssumed {...details} />}
+        <Assumptions table={table} onChange={onFigures} />
+        {table.imported && (
+          <section aria-labelledby="weak-facts">
+            <h4 id="weak-facts">Answers and assumptions</h4>
+            {facts}
+          </section>
+        )}
+        {table.imported ? <ValidationLinks goTo={goTo} /> : validation}
       </>,
     ),
-    fold('pairs', 'Pairs of hosts', result && <Pairs {...details} />),
-    analysis.imported
-      ? fold(
-          'assumed',
-          'Checked and assumed',
-          <>
-            <CheckedAndAssumed {...details} />
-            <section aria-labelledby="weak-facts">
-              <h4 id="weak-facts">Answers and assumptions</h4>
-              {props.facts}
-            </section>
-            <ValidationLinks goTo={goTo} />
-          </>,
-        )
-      : { id: 'validation', title: 'Validation warnings', content: validation },
   ];
+};
+
+const useTableActions = (
+  { table, setup }: TableRun,
+  props: RisksViewProps,
+  onFigures: () => void,
+): Action[] => [
+  {
+    id: 'present',
+    label: 'Present this plan',
+    disabled: table?.isComplete && table.services.length > 0 ? undefined : 'The table is not complete.',
+    run: () => props.onPresent({ table: table!, setup: setup! }),
+  },
+  { id: 'setup', label: 'Change services in Setup…', run: () => props.onSetup({ section: 'services' }) },
+  { id: 'figures', label: 'Change all figures…', run: onFigures },
+  { id: 'agenda', label: 'Agenda for this datacenter…', run: props.onAgenda },
+  ...useImportAgain(table?.imported ? props.onImport : undefined),
+];
+
+export function RisksView(props: RisksViewProps) {
+  const { goTo, tab, onTab, map, onSetup, onImport } = props;
+  const played = useRiskTable(props.source);
+  const { table, setup, picture, isRedacted } = played;
+  const openFold = useState<string | null>(null);
+  // The table has the workers to itself, unless a fold is open.
+  const run = useAnalysis(props.find, openFold[0] !== null || table?.isComplete === true);
+  const applied = { applied: setup?.applied };
+  const applying = useApplying(props.changes, applied.applied !== undefined);
+  const { watch, dialog } = useWatching(run, props.dialog, applying);
+  const prices = usePrices(run, props.askPrices);
+  const [opened, open] = useState<'targets' | 'figures' | Strike | null>(null);
+  const [onClose, onFigures] = [() => open(null), () => open('figures')];
+  const more = [...useTableActions(played, props, onFigures), ...useActions(run)];
   const status = (
     <>
       <span role="status">
         {applying?.isPending && <StatusBadge status="busy" text="Changing the datacenter…" />}
       </span>
-      {!applying?.isPending && <Status run={run} />}
-      {targets && error && <StatusBadge status="warning" text="The targets could not be tested: see Cost." />}
-      <LastApplied survey={survey} applying={applying} />
+      {table && !table.isComplete && !applying?.isPending && (
+        <ProgressBar
+          fraction={columnsIn(table).length / (FAILURE_KINDS.length + 1)}
+          label="Progress of the table"
+          text={hasAllColumns(table) ? 'Testing fixes…' : 'Playing the failures…'}
+        />
+      )}
+      <LastApplied survey={applied} applying={applying} />
     </>
   );
   return (
     <PlanPage
       title="Risks"
-      onReport={onReport}
-      more={[...useActions(run), ...useImportAgain(analysis.imported && onImport)]}
+      onReport={props.onReport}
+      more={isRedacted ? [] : more}
       status={status}
+      button={!isRedacted && <Button onClick={() => open('targets')}>Targets…</Button>}
     >
       <PricesContext value={prices.known}>
-        {hasMachines && analyzed && members.length > 0 && (result || isRunning) ? (
-          <RiskBoard
-            {...details}
-            members={members}
-            picture={(shown) => <DatacenterProvider store={analyzed}>{props.map(shown)}</DatacenterProvider>}
-            targetPage={targetPage}
-            verdict={isPlaceholder ? costVerdictOf(decision).headline : null}
-            onSetTargets={() => goTo('cost')}
-            onContinuity={() => goTo('continuity')}
-            folds={folds}
-            onImport={onImport}
+        {table && setup && table.services.length > 0 ? (
+          <Board
+            {...{ table, setup, picture, map, tab, onTab, applying, onSetup, onImport }}
+            fold={openFold}
+            folds={foldsOf({ ...props, run, table, watch, applying, onFigures })}
+            onWatch={open}
+            onRunbook={(strike) => goTo('continuity', null, strikeTab(strike))}
+            onDesigns={() => goTo('cost')}
+            onList={() => goTo('weak-points')}
           />
         ) : (
-          <NoResult run={run} hasMachines={hasMachines} goTo={goTo} />
+          <NoTable run={played} onSetup={() => onSetup({ section: 'machines' })} />
         )}
         {dialog}
       </PricesContext>
+      {opened === 'figures' && props.drawFigures(onClose)}
+      {opened === 'targets' && (
+        <DialogPart title="Targets" onClose={onClose}>
+          <TargetsDialog
+            services={setup?.services}
+            onSetup={() => onSetup({ section: 'services' })}
+            onClose={onClose}
+          />
+        </DialogPart>
+      )}
+      {typeof opened === 'object' &&
+        opened &&
+        table?.columns[opened.failure] &&
+        setup &&
+        props.drawWatched({ table, setup, strike: opened, from: 'Risks', onClose })}
       <p role="status" className="ui-visually-hidden">
-        {analysis.isComplete &&
-          `${(analysis.imported ? verdictsSummary : risksHeadlineOf)(analysis)} ${analysisProgressOf(analysis).text}.`}
+        {table?.isComplete && table.services.length > 0 && leadOf(table).sentence}
       </p>
     </PlanPage>
   );

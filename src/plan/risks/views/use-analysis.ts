@@ -14,13 +14,12 @@ import type { SimEvent } from '../../../simulation/domain/events.ts';
 import { figuresOfRisks } from '../../../simulation/domain/business-figures/figures.ts';
 import type { OwnMoney } from '../../../simulation/domain/business-figures/money.ts';
 import type { Analysis, FindRisks, RisksJob } from '../model/analysis.ts';
-import type { ClusterMembers } from '../model/page/rows.ts';
+import type { ClusterMembers } from '../model/worst-case.ts';
 import { Audience } from '../../../lib/browser/audience.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 import type { DatacenterState, DatacenterStore } from '../../../console/store/datacenter-store.ts';
 import { useDatacenter, useStore } from '../../../console/store/hooks.tsx';
-import { fixedStoreOf } from '../../../console/store/snapshot.ts';
-import { membersOf } from '../../components/risk-tiles/members.ts';
+import { membersOf } from './marked-map/members.ts';
 
 type Result = { job: RisksJob; analysis: Analysis };
 
@@ -29,8 +28,7 @@ type CachedAnalysis = {
   datacenter: number | undefined;
   /** Null once the analysis has ended. */
   running: AbortController | null;
-  /** The datacenter as it was analyzed, and its clusters. */
-  analyzed: DatacenterStore;
+  /** The clusters as they were analyzed. */
   members: readonly ClusterMembers[];
   result: Result | null;
   error: string | null;
@@ -81,16 +79,12 @@ const stateOf = (events: readonly SimEvent[], found: number): string =>
     (found > 0 ? withoutFound(events, found) : events).filter((it) => !isCommand(it, FIGURES_COMMAND)),
   );
 
-const hasPlayedHosts = ({ cases, cells }: Analysis): boolean =>
-  cases.every(({ kind }, place) => kind !== 'host' || cells[place] !== null);
-
 const analyze = async (store: DatacenterStore, find: FindRisks, fetchJob: () => Promise<RisksJob>) => {
   const [shown, running] = [runOf(store), new AbortController()];
   const datacenter = store.getState().datacenter?.run;
   shown.getState()?.running?.abort();
-  const analyzed = fixedStoreOf(store.getState());
-  const members = membersOf(analyzed.getState());
-  shown.setState({ datacenter, running, analyzed, members, result: null, error: null }, true);
+  const members = membersOf(store.getState());
+  shown.setState({ datacenter, running, members, result: null, error: null }, true);
   const show = (change: Partial<CachedAnalysis>) =>
     shown.getState()?.running === running && shown.setState(change);
   const unsubscribe = store.subscribe((now) => now.datacenter?.run !== datacenter && running.abort());
@@ -98,18 +92,12 @@ const analyze = async (store: DatacenterStore, find: FindRisks, fetchJob: () => 
   try {
     const job = await fetchJob();
     let latest: Analysis;
-    let hasHosts = false;
     const showLatest = () => {
       timer = undefined;
       show({ result: { job, analysis: latest } });
     };
     const onProgress = (analysis: Analysis) => {
       latest = analysis;
-      // The first tile does not wait for the timer.
-      if (!hasHosts && hasPlayedHosts(analysis)) {
-        hasHosts = true;
-        show({ result: { job, analysis } });
-      }
       timer ??= setTimeout(showLatest, SHOW_EVERY_MS);
     };
     const analysis = await find(job, { onProgress, whenSeen: audience.whenSeen, signal: running.signal });
@@ -123,10 +111,10 @@ const analyze = async (store: DatacenterStore, find: FindRisks, fetchJob: () => 
 };
 
 /**
- * Returns the analysis, and starts it automatically for a small datacenter that has none yet. A drill that hides its
+ * Returns the analysis, and starts it for a small datacenter that has none yet, once it `isWanted`. A drill that hides its
  * faults gets none.
  */
-export const useAnalysis = (find: FindRisks) => {
+export const useAnalysis = (find: FindRisks, isWanted = true) => {
   const store = useStore();
   const { apiFetch, view } = useClient();
   const datacenter = useDatacenter((state) => state.datacenter?.run);
@@ -154,13 +142,13 @@ export const useAnalysis = (find: FindRisks) => {
     // The view and the Report above it may both try to start the analysis.
     if (runOf(store).getState()?.datacenter !== datacenter) start();
   });
-  // Only on arrival: a view that followed each event of a failover would keep all processors busy.
+  // Only when it becomes wanted: a view that followed each event of a failover would keep all processors busy.
   const renew = useEffectEvent(() => isOutdated && startsUnasked && start());
   useEffect(() => {
-    renew();
-    return audience.join();
-  }, []);
-  const isMissing = run === null && !isRedacted && datacenter !== undefined && startsUnasked;
+    if (isWanted) renew();
+  }, [isWanted]);
+  useEffect(() => audience.join(), []);
+  const isMissing = run === null && !isRedacted && datacenter !== undefined && startsUnasked && isWanted;
   useEffect(() => {
     if (isMissing) startFirst();
   }, [isMissing]);
@@ -170,7 +158,6 @@ export const useAnalysis = (find: FindRisks) => {
     isBegun: run !== null,
     isRunning: isMissing || (Boolean(run?.running) && !isOutdated),
     isOutdated,
-    analyzed: run?.analyzed,
     members: run?.members ?? [],
     /** Null once the datacenter has changed. */
     result: isOutdated ? null : (run?.result ?? null),

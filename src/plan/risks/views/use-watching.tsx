@@ -1,7 +1,7 @@
 /** The failure that is being watched or compared, in the dialog that the window provides. */
 import { useCallback, useState, type ReactNode } from 'react';
 import type { FailureCase, CaseCell, Remedy, RisksJob } from '../model/analysis.ts';
-import { fixLabels } from '../model/page/fix-text.ts';
+import { fixLabels } from '../model/fix-text.ts';
 import type { FixControls } from './applying.tsx';
 import { Price } from './prices.tsx';
 import type { AnalysisRun } from './use-analysis.ts';

@@ -4,7 +4,6 @@ import {
   staysDown,
   type Analysis,
   type CaseCell,
-  type DownReason,
   type FailureCase,
   type Remedy,
   type Survey,
@@ -13,6 +12,7 @@ import {
 import { caseOriginOf } from '../model/origins.ts';
 import { risksOf } from './group.ts';
 import type { RemedyGoal } from './remedy.ts';
+import type { DownReason } from '../../../simulation/domain/failures/outcome.ts';
 
 /** `place` is the index of the first case, or of the risk. */
 export type RisksQuestion =

@@ -1,6 +1,6 @@
 /** The changes that might remove a risk, and the effort of each. Only playing them shows whether they do. */
 import { CLUSTER_RESILIENCY, isolationMs } from '../../../simulation/domain/clusters/resiliency.ts';
-import { CHANGES, type Change, type ChangeKind } from '../../../simulation/domain/replay/changes.ts';
+import { CHANGES, type Change, type ChangeKind, canEnd } from '../../../simulation/domain/replay/changes.ts';
 import type { ImportEvidence } from '../../../simulation/domain/import/evidence.ts';
 import { HOST_RESERVE_MB, vmMemoryMB } from '../../../simulation/domain/hosts/memory.ts';
 import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
@@ -9,7 +9,7 @@ import type { Host } from '../../../simulation/domain/records/hardware.ts';
 import type { Vm } from '../../../simulation/domain/records/virtual-machines.ts';
 import { SECOND } from '../../../simulation/domain/units.ts';
 import { can } from '../../../simulation/domain/versions/versions.ts';
-import type { FailureCase, ImportFindings, DownReason, CaseCell } from '../model/analysis.ts';
+import type { FailureCase, ImportFindings, CaseCell } from '../model/analysis.ts';
 import type { Fix } from '../../../simulation/domain/replay/applied-change.ts';
 import { versionOn } from '../../../simulation/engine/hardware/version.ts';
 import { companionsOf } from '../../../simulation/engine/hyperv/own-luns.ts';
@@ -19,6 +19,7 @@ import { sumOf } from '../../../lib/format/numbers.ts';
 import { evidenceBehind } from './imported.ts';
 import { moreNodes } from '../model/risk-text.ts';
 import { isOutOfRepair } from './broken.ts';
+import type { DownReason } from '../../../simulation/domain/failures/outcome.ts';
 
 /** One change, or the same change for several objects. Kind `repair` has none, and repairs everything that is broken. */
 export type CandidateChange = {
@@ -63,40 +64,10 @@ export const MEMORY_SHARES: Partial<Record<CandidateChange['kind'], number>> = {
   fit: 0,
 };
 
-const CAPACITY_KINDS: Kind[] = [
-  'allOwners',
-  'quarterMoreMemory',
-  'halfMoreMemory',
-  'moreMemory',
-  'moreEsxMemory',
-  'oneMoreNode',
-];
-const VOTES: Kind[] = ['nodeVotes', 'witness', 'outsideWitness'];
+const kindsThatEnd = (cause: string): Kind[] =>
+  (Object.keys(SIZES) as Kind[]).filter((it) => canEnd(it, cause));
 
-const BY_REASON: Partial<Record<string, Kind[]>> = {
-  memory: CAPACITY_KINDS,
-  parked: CAPACITY_KINDS,
-  apart: ['oneMoreNode'],
-  tooMany: ['oneMoreNode'],
-  noOwner: ['allOwners', 'oneMoreNode'],
-  votes: [...VOTES, 'oneMoreNode'],
-  network: ['secondNetwork', ...VOTES],
-  directory: ['secondDomainController'],
-  notClustered: ['highlyAvailable'],
-  idle: ['autoStart'],
-  otherProcessors: ['processorCompatibility'],
-  savedState: ['sameProcessors'],
-  site: ['newestVersion'],
-  pool: ['oneMoreNode'],
-};
-
-/** The changes that add a spare for the failing part. */
-const BY_CASE: Partial<Record<FailureCase['kind'], Kind[]>> = {
-  switch: ['secondSwitch'],
-  adapter: ['teamedAdapters', 'secondSwitch'],
-  path: ['secondPath'],
-  controller: ['secondController'],
-};
+const SPARED: ReadonlySet<FailureCase['kind']> = new Set(['switch', 'adapter', 'path', 'controller']);
 
 const isConcerned = ({ groups, resources }: World, kind: Kind, vm: Vm): boolean => {
   const { group, resource } = vm;
@@ -250,8 +221,10 @@ export const candidatesFor = (
   const isAllBurnt = reasons.length > 0 && downWith(reasons).every((vm) => burnsWith(world, one, vm));
   if (isBeyondCluster(one) || isAllBurnt) return replica;
   const isForGuests = named(world, 'networks', String(one.faults[0].network))?.purpose === 'guest';
-  const spares = (BY_CASE[one.kind] ?? []).filter((kind) => isForGuests || kind !== 'teamedAdapters');
-  const kinds = new Set([...spares, ...reasons.flatMap(({ kind }) => BY_REASON[kind] ?? [])]);
+  const spares = (SPARED.has(one.kind) ? kindsThatEnd(one.kind) : []).filter(
+    (kind) => isForGuests || kind !== 'teamedAdapters',
+  );
+  const kinds = new Set([...spares, ...reasons.flatMap(({ kind }) => kindsThatEnd(kind))]);
   return [
     ...fixFor(evidence, one, reasons),
     ...(isOutOfRepair(world) ? [{ kind: 'repair' as const, changes: [], size: 0.5 }] : []),
@@ -260,7 +233,7 @@ export const candidatesFor = (
         world,
         kind,
         one,
-        downWith(reasons.filter((it) => BY_REASON[it.kind]?.includes(kind) && !isFalseHelp(kind, it))),
+        downWith(reasons.filter((it) => canEnd(kind, it.kind) && !isFalseHelp(kind, it))),
       ),
     ),
     ...replica,

@@ -1,8 +1,5 @@
 /** A storage pool that is catching up lacks a spare only for a while, so nobody should buy a host for it. */
 import { expect, it } from 'vitest';
-import { riskCardOf } from '../model/page/card.ts';
-import { riskPageOf } from '../model/page/page.ts';
-import { riskRowsOf } from '../model/page/rows.ts';
 import type { TimedAction } from '../../../simulation/domain/scenario.ts';
 import { HOUR, MINUTE } from '../../../simulation/domain/units.ts';
 import { runCase } from '../../../simulation/replay/conditions/run-case.ts';
@@ -11,9 +8,9 @@ import { needsRepair } from './setup.ts';
 import { historyOf } from '../../../simulation/what-if/testing/histories.ts';
 import { savedOf } from './job.ts';
 import { analyze } from './testing/analyze.ts';
+import { fixLabels } from '../model/fix-text.ts';
 
 const SAMPLE = productDatacenter('hyperconverged');
-const namesOf = (all: readonly { name: string }[]) => new Set(all.map(({ name }) => name));
 
 it.each([HOUR, 48 * HOUR])(
   'given a host that is back after %d ms, then the fix for its pool is to wait',
@@ -28,11 +25,11 @@ it.each([HOUR, 48 * HOUR])(
     expect(needsRepair(world, scenario)).toBe(true);
 
     const analysis = analyze({ saved: savedOf(scenario, world, actions) });
-    const members = { hosts: namesOf(SAMPLE.hosts), machines: namesOf(SAMPLE.vms), copied: namesOf([]) };
-    const rows = riskRowsOf(analysis, [{ cluster: SAMPLE.clusters[0].name, ...members }]);
-    const page = riskPageOf(analysis, rows, rows[0], false);
-    const fixes = page.risks.flatMap((risk) => riskCardOf(analysis, rows[0], risk).fix?.heading ?? []);
-    expect(fixes).toEqual(['Add a replica site', 'Add a second switch', 'Wait for the storage pool']);
+    const found = analysis.weakPoints.flatMap(({ remedy }) => remedy?.found ?? []);
+    const fixes = new Set(found.map((it) => fixLabels(it, SAMPLE.hosts.length, analysis.broken).heading));
+    expect(fixes).toEqual(
+      new Set(['Add a replica site', 'Add a second switch', 'Wait for the storage pool']),
+    );
     expect(analysis.notes.at(-1)).toMatch(/^Maintenance is not played .* Volume1 is being repaired/);
   },
 );

@@ -13,7 +13,7 @@ import { arrayFlaws, replicaFlaws } from '../../../simulation/engine/manage/copy
 import { isReplicated } from '../../../simulation/engine/manage/replica/ends.ts';
 import { joinedLoss } from '../../../simulation/domain/array-replication/loss.ts';
 import { namedAction } from '../../../simulation/replay/play/named-action.ts';
-import { copiedIn } from '../../years/worker/decision.ts';
+import { copiedIn } from '../../../simulation/engine/answers/recovery/failover-decision.ts';
 import type { ManualFailover } from '../model/analysis.ts';
 import type { DisasterRecovery } from '../model/recovery.ts';
 import { type Branch, RefusedActionError } from './branch.ts';

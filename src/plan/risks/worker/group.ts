@@ -1,12 +1,6 @@
 /** Groups the cases in which something stays down into risks. */
-import {
-  isSingle,
-  staysDown,
-  type FailureCase,
-  type CaseCell,
-  type DownReason,
-  type Risk,
-} from '../model/analysis.ts';
+import { isSingle, staysDown, type FailureCase, type CaseCell, type Risk } from '../model/analysis.ts';
+import type { DownReason } from '../../../simulation/domain/failures/outcome.ts';
 
 /** The part of one cell that belongs to one risk. */
 type Share = {

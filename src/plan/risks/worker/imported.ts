@@ -6,7 +6,7 @@ import type { ImportEvidence, EvidenceTopic } from '../../../simulation/domain/i
 import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import { MINUTE, type SimMs } from '../../../simulation/domain/units.ts';
-import type { FailureCase, ImportFindings, DownReason } from '../model/analysis.ts';
+import type { FailureCase, ImportFindings } from '../model/analysis.ts';
 import { someText } from '../model/evidence-text.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { timedActionsOf } from '../../../simulation/engine/random-faults.ts';
@@ -14,6 +14,7 @@ import { sumOf } from '../../../lib/format/numbers.ts';
 import type { SavedAction } from '../../../simulation/protocol/saved.ts';
 import { changedClustersIn } from './changed-clusters.ts';
 import { isFaultOf, WITNESS_FAULTS } from '../../../simulation/domain/import/found-faults.ts';
+import type { DownReason } from '../../../simulation/domain/failures/outcome.ts';
 
 export type Origins = Pick<Scenario, 'assumptions' | 'evidence'> &
   Partial<Pick<Scenario, 'vms' | 'applied' | 'hosts' | 'namesInFiles'>>;
@@ -250,3 +251,25 @@ export const realCases = (
   ];
   return { cases: cases.filter(isReal), notes };
 };
+
+export const runsVmware = (imported: ImportFindings | undefined, cluster: string | undefined): boolean =>
+  imported?.evidence.some((it) => it.topic === 'vmware' && it.cluster === cluster) === true;
+
+/**
+ * Returns the imported adapters and paths that have no spare, and whose loss cannot be played. A simulated host has
+ * only one virtual switch, and Hyper-V reaches storage through another node, which VMware does not.
+ */
+export const singleLinksIn = (imported: ImportFindings | undefined): ImportEvidence[] =>
+  (imported?.evidence ?? []).filter((it) =>
+    it.topic === 'one-uplink'
+      ? it.vms && it.count === 1
+      : ['one-path', 'dead-path'].includes(it.topic) && it.count === 1 && runsVmware(imported, it.cluster),
+  );
+
+/** The machines that have a file on the disks of their host, although the import simulates them on an array. */
+export const onLocalDisks = (imported: Pick<ImportFindings, 'evidence'> | undefined): Set<string> =>
+  new Set(
+    imported?.evidence.flatMap(({ topic, vms = [] }) =>
+      topic === 'local-only' || topic === 'local-disk' ? vms : [],
+    ),
+  );

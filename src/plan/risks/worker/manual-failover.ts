@@ -1,4 +1,4 @@
-/** Plays the administrator's failover in a case, by the same rule as Cost and Years ahead (`years/decision.ts`). */
+/** Plays the administrator's failover in a case, by the same rule as Cost and Years ahead (`failover-decision.ts`). */
 import type { SiteId, VmId } from '../../../simulation/domain/ids.ts';
 import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
 import { joinedLoss, type CopyLoss } from '../../../simulation/domain/array-replication/loss.ts';
@@ -16,7 +16,7 @@ import {
   decisionAfter,
   siteFailoverOf,
   type FailoverDecision,
-} from '../../years/worker/decision.ts';
+} from '../../../simulation/engine/answers/recovery/failover-decision.ts';
 import { stepToReplica } from '../../years/worker/replicas.ts';
 import { Branch } from './branch.ts';
 import { accepts } from '../../../simulation/engine/answers/offers/refusal.ts';

@@ -11,7 +11,6 @@ import {
   staysDown,
   type FailureCase,
   type CaseCell,
-  type DownReason,
   type Remedy,
 } from '../model/analysis.ts';
 import type { FixCandidate } from '../../../simulation/domain/replay/applied-change.ts';
@@ -31,6 +30,7 @@ import type { Variants } from './variants.ts';
 import type { Testbed } from './testbed.ts';
 import { LOSES_HOSTS } from './imported.ts';
 import { processorsWithout } from './processors.ts';
+import type { DownReason } from '../../../simulation/domain/failures/outcome.ts';
 
 /** A case of a risk. `excused`: the machines and applications that stay down because of another risk. */
 export type RemedyGoal = { one: FailureCase; excused: string[] };

@@ -11,7 +11,7 @@ import { brokenPartsIn } from './broken.ts';
 import { capacitiesIn } from './capacity.ts';
 import { doubleCases } from './double-cases.ts';
 import { realCases } from './imported.ts';
-import { isHighlyAvailable } from './reasons.ts';
+import { isHighlyAvailable } from '../../../simulation/replay/play/failures/reasons.ts';
 import { singleCases } from './single-cases.ts';
 import type { Testbed } from './testbed.ts';
 import { hasReplicas } from '../../../simulation/engine/manage/replica/ends.ts';

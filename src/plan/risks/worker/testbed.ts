@@ -33,7 +33,7 @@ import { Branch, RefusedActionError, type AvailabilityGap } from './branch.ts';
 import { answerDisaster } from './disasters.ts';
 import { evidenceOfPart, importedIn, faultsNoticedAt, withCauses, type Origins } from './imported.ts';
 import { beginMaintenance } from './maintenance.ts';
-import { isHighlyAvailable, downReasonsOf } from './reasons.ts';
+import { isHighlyAvailable, downReasonsOf } from '../../../simulation/replay/play/failures/reasons.ts';
 import { restsAt, runUntilSettled } from './settle.ts';
 import { cyclesEndAt, decisionFor, failOverIn } from './manual-failover.ts';
 

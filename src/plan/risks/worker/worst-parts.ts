@@ -1,6 +1,5 @@
-/** Plays the cases of one Risks tile, without fixes, and returns the failing parts of the case that the tile shows. */
-import { riskSummaryOf } from '../model/page/risk.ts';
-import { riskRowsOf, type ClusterMembers } from '../model/page/rows.ts';
+/** Plays the cases of one kind in a cluster, without fixes, and returns the failing parts of the worst. */
+import { type ClusterMembers, worstCaseOf } from '../model/worst-case.ts';
 import type { CaseKind, RisksJob } from '../model/analysis.ts';
 import { risksOf } from './group.ts';
 import { openForCases } from './open.ts';
@@ -17,9 +16,7 @@ export const worstPartsOf = ({ saved, kind, members }: WorstCaseQuestion): strin
   );
   const risks = risksOf([...cases.keys()], cases, cells);
   const analysis = { ...survey, cells, weakPoints: risks, isComplete: false };
-  const [row] = riskRowsOf(analysis, [members]);
-  const places = row.places.filter((place) => cells[place]);
-  const worst = places.length > 0 ? riskSummaryOf(analysis, row, places, false).place : null;
+  const worst = worstCaseOf(analysis, members, kind);
   return worst === null
     ? []
     : cases[worst].faults.map((it) => String(it.host ?? it.network ?? it.array ?? it.site));

@@ -9,7 +9,10 @@ import type { Engine } from '../../../simulation/engine/wiring/core.ts';
 import { blockerOf } from '../../../simulation/engine/answers/diagnosis/machines.ts';
 import { actionFor, largestFirst, lastResortsIn } from '../../../simulation/engine/answers/recovery/moves.ts';
 import { stepToReplica } from './replicas.ts';
-import { siteFailoverOf, type FailoverDecision } from './decision.ts';
+import {
+  siteFailoverOf,
+  type FailoverDecision,
+} from '../../../simulation/engine/answers/recovery/failover-decision.ts';
 
 const POLL_MS = 30 * SECOND;
 /** After this long without a repair, machines that are still down are checked only hourly. */

@@ -19,7 +19,10 @@ import { keyedRandomSequence } from '../../../simulation/engine/kernel/random.ts
 import { timingOf } from '../../../simulation/engine/kernel/timing.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { occurrences, medianOf } from '../../../simulation/engine/random-faults.ts';
-import { decisionAfter, type FailoverDecision } from './decision.ts';
+import {
+  decisionAfter,
+  type FailoverDecision,
+} from '../../../simulation/engine/answers/recovery/failover-decision.ts';
 
 /** What is done to the datacenter at `at`, and undone at `until`: a fault, turning off the machines of a host, or a failover. */
 export type ScheduledFailure = { at: SimMs; until: SimMs } & (

@@ -17,7 +17,7 @@ import { replicatedLuns } from '../../../simulation/engine/hardware/array-pair.t
 import { arrayLag, missingDisks } from '../../../simulation/engine/manage/copy-loss.ts';
 import { isReplicated } from '../../../simulation/engine/manage/replica/ends.ts';
 import { WRITABLE_MS } from '../../../simulation/engine/manage/sites/steps.ts';
-import { copiedIn } from './decision.ts';
+import { copiedIn } from '../../../simulation/engine/answers/recovery/failover-decision.ts';
 
 /** The virtual machines that lose data, and the time span lost. It is endless for a machine without a copy. */
 export type LostData = Map<VmId, SimMs>;

@@ -1,19 +1,27 @@
 /** The boards of the talk about continuity, in the words of its table. */
-import { gainsDowntime, purchasePriceText } from '../../../plan/continuity/model/purchase-text.ts';
+import {
+  gainsDowntime,
+  purchasePriceText,
+  changesAfter,
+  firstGainOf,
+} from '../../../plan/risks/model/table/purchase-text.ts';
 import { formatCount, formatQuantity } from '../../../lib/format/format.ts';
-import { hasAttackTime } from '../../../plan/continuity/model/attack.ts';
-import { capitalized } from '../../../plan/continuity/model/cause.ts';
-import { columnsIn } from '../../../plan/continuity/model/judge.ts';
-import { isMiss } from '../../../simulation/domain/runbook/judge.ts';
-import { worstRows } from '../../../plan/continuity/model/rows.ts';
-import type { Cell, Continuity, Purchase } from '../../../plan/continuity/model/table.ts';
-import { cellText, columnTitle, downtimeText } from '../../../plan/continuity/model/text.ts';
+import { hasAttackTime } from '../../../plan/risks/model/table/attack.ts';
+import { columnsIn } from '../../../plan/risks/model/table/columns.ts';
+import { isMiss } from '../../../simulation/domain/failures/judge.ts';
+import { worstRows, failuresWorstFirst } from '../../../plan/risks/model/table/rows.ts';
+import type { RiskTable, Purchase } from '../../../plan/risks/model/table/table.ts';
+import { cellText, downtimeText } from '../../../plan/risks/model/table/text.ts';
 import type { StoryInput } from '../schema.ts';
+import { capitalizeFirst } from '../../../simulation/domain/text/listed.ts';
+import type { Cell } from '../../../simulation/domain/failures/outcome.ts';
+import { FAILURE_LABELS } from '../../../simulation/domain/failures/strike.ts';
 
 type Board = NonNullable<StoryInput['beats'][number]['table']>;
 
 /** With one more row for the rest, this many can be read from the back of a room. */
 const MAX_ROWS = 5;
+const MAX_COLUMNS = 4;
 const MAX_LABEL = 40;
 
 /** A name is never cut, so that a neutral one can replace it. */
@@ -24,11 +32,8 @@ const missesOnlyLoss = ({ verdict, misses, downtimeMs }: Cell): boolean =>
   verdict === 'missed' && !misses.downtime && downtimeMs !== null;
 
 /** Gives either the time until back or the lost work. A room takes "~" for a minus. */
-const spokenCell = ({ services }: Continuity, cell: Cell, isOfLoss = missesOnlyLoss(cell)): string => {
-  const { time, loss } = cellText(
-    cell,
-    services.find(({ name }) => name === cell.service)!,
-  );
+const spokenCell = (cell: Cell, isOfLoss = missesOnlyLoss(cell)): string => {
+  const { time, loss } = cellText(cell);
   const said = isOfLoss ? (loss ?? 'loses nothing') : time.startsWith('~') ? downtimeText(cell, '') : time;
   const fallsShort = isOfLoss ? cell.misses.lostWork || cell.verdict === 'noCopy' : isMiss(cell);
   return `${fallsShort ? '✗ ' : ''}${said}`;
@@ -37,11 +42,15 @@ const spokenCell = ({ services }: Continuity, cell: Cell, isOfLoss = missesOnlyL
 const rangeNote = (cells: readonly Cell[]): string =>
   cells.some(hasAttackTime) ? ' After ransomware, expect half to three times as long; some take months.' : '';
 
-export const resultsBoard = (table: Continuity): Board => {
-  const [{ shown, rest }, columns] = [worstRows(table, MAX_ROWS), columnsIn(table)];
-  const valuesOf = (cells: Cell[]) => cells.map((cell) => spokenCell(table, cell));
+export const resultsBoard = (table: RiskTable): Board => {
+  const [{ shown, rest }, worst] = [
+    worstRows(table, MAX_ROWS),
+    failuresWorstFirst(table).slice(0, MAX_COLUMNS),
+  ];
+  const columns = columnsIn(table).filter(({ failure }) => worst.includes(failure));
+  const valuesOf = (cells: Cell[]) => cells.map((cell) => spokenCell(cell));
   return {
-    columns: columns.map(({ failure }) => columnTitle(failure)),
+    columns: columns.map(({ failure }) => FAILURE_LABELS[failure]),
     rows: [
       ...shown.map((i) => ({
         ...labeled(table.services[i].name, `Service ${i + 1}`),
@@ -56,7 +65,7 @@ export const resultsBoard = (table: Continuity): Board => {
           ]
         : []),
     ],
-    note: `Time until back: simulated, not measured. ✗ misses its target, or has no copy.${rangeNote(columns.flatMap(({ cells }) => cells))}`,
+    note: `The four worst of six failures. Time until back: simulated, not measured. ✗ misses its target, or has no copy.${rangeNote(columns.flatMap(({ cells }) => cells))}`,
   };
 };
 
@@ -65,23 +74,24 @@ const MAX_CHANGES = 4;
 const gainsWork = (change: Purchase['changes'][number]): boolean =>
   !gainsDowntime(change) && change.before.lostWorkMs !== change.after.lostWorkMs;
 
-export const purchaseBoard = (table: Continuity, { title, price, perYear, changes }: Purchase): Board => {
+export const purchaseBoard = (table: RiskTable, purchase: Purchase): Board => {
+  const [{ title }, changes] = [purchase, changesAfter(firstGainOf(purchase), purchase)];
   const [shown, more] = [changes.slice(0, MAX_CHANGES), changes.length - MAX_CHANGES];
   return {
-    heading: `${capitalized(title)}: ${purchasePriceText({ price, perYear }, table.currency)}`,
+    heading: `${capitalizeFirst(title)}: ${purchasePriceText(purchase, table.currency)}`,
     columns: ['Failure', 'Today', 'With it'],
     rows: shown.map(({ before, after }) => ({
       ...labeled(before.service, 'Service'),
       values: [
-        columnTitle(before.failure),
-        ...[before, after].map((cell) => spokenCell(table, cell, gainsWork({ before, after }))),
+        FAILURE_LABELS[before.failure],
+        ...[before, after].map((cell) => spokenCell(cell, gainsWork({ before, after }))),
       ],
     })),
     note: `${more > 0 ? `Also changed: ${formatQuantity(more, 'other result')}. ` : ''}✗ falls short. The price is an estimate: get a quote.${rangeNote(shown.flatMap(({ before, after }) => [before, after]))}`,
   };
 };
 
-export const assumptionsBoard = ({ assumptions }: Continuity): Board => ({
+export const assumptionsBoard = ({ assumptions }: RiskTable): Board => ({
   columns: ['Assumed'],
   rows: assumptions.map(({ label, value }) => ({ ...labeled(label, 'Assumption'), values: [value] })),
 });

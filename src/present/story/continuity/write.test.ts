@@ -2,16 +2,15 @@ import { checked } from '../../../testing/datacenters/own-company.ts';
 import { toFile } from '../../../simulation/scenario/to-file.ts';
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { playIn } from '../../../plan/continuity/model/cause.ts';
-import { worstDisasterOf } from '../../../plan/continuity/model/headline.ts';
-import { columnsIn } from '../../../plan/continuity/model/judge.ts';
-import { isMiss } from '../../../simulation/domain/runbook/judge.ts';
-import type { Continuity } from '../../../plan/continuity/model/table.ts';
-import type { Strike } from '../../../simulation/domain/runbook/strike.ts';
-import { cellText } from '../../../plan/continuity/model/text.ts';
-import { continuityTasks } from '../../../plan/continuity/worker/tasks.ts';
-import { randomCompany } from '../../../plan/continuity/worker/testing/random-company.ts';
-import { downtimeIn, tableOf } from '../../../plan/continuity/worker/testing/tables.ts';
+import { playIn } from '../../../plan/risks/model/table/cause.ts';
+import { columnsIn } from '../../../plan/risks/model/table/columns.ts';
+import { isMiss } from '../../../simulation/domain/failures/judge.ts';
+import type { RiskTable } from '../../../plan/risks/model/table/table.ts';
+import { type Strike, FAILURE_LABELS } from '../../../simulation/domain/failures/strike.ts';
+import { cellText } from '../../../plan/risks/model/table/text.ts';
+import { tableTasks } from '../../../plan/risks/worker/table/tasks.ts';
+import { randomCompany } from '../../../plan/risks/worker/table/testing/random-company.ts';
+import { downtimeIn, tableOf } from '../../../plan/risks/worker/table/testing/tables.ts';
 import type { Beat } from '../../../simulation/domain/replay/story.ts';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import { createEngine } from '../../../simulation/engine/engine.ts';
@@ -21,10 +20,13 @@ import { once } from '../../../testing/once.ts';
 import { IS_THOROUGH, sampleSize } from '../../../testing/sample-size.ts';
 import { openStory } from '../open.ts';
 import { continuityStory } from './write.ts';
+import { worstDisasterOf } from '../../../plan/risks/model/table/rows.ts';
+import { OTHER_MACHINES } from '../../../simulation/domain/failures/rows.ts';
 
-const talkAbout = (table: Continuity, setup: Scenario, strike = worstDisasterOf(table)!) => {
-  const [today, bought = null] = [setup, ...table.purchases.slice(0, 1).map((it) => it.setup)].map((it) =>
-    continuityTasks.fileOf(it, strike),
+const talkAbout = (table: RiskTable, setup: Scenario, strike = worstDisasterOf(table)!.strike) => {
+  const { purchase } = worstDisasterOf(table)!;
+  const [today, bought = null] = [setup, ...(purchase ? [purchase.setup] : [])].map((it) =>
+    tableTasks.fileOf(it, strike),
   );
   const file = continuityStory(table, strike, today, bought);
   const opened = openStory(JSON.parse(JSON.stringify(file)), undefined);
@@ -33,7 +35,7 @@ const talkAbout = (table: Continuity, setup: Scenario, strike = worstDisasterOf(
 };
 
 /** Plays what the audience sees up to the end of a beat. */
-const expectPlayedAsIn = (table: Continuity, strike: Strike, { scenario, to }: Beat) => {
+const expectPlayedAsIn = (table: RiskTable, strike: Strike, { scenario, to }: Beat) => {
   const engine = createEngine(scenario);
   for (const action of scenario.orders.filter(({ at }) => at <= to)) {
     engine.runUntil(action.at);
@@ -41,21 +43,28 @@ const expectPlayedAsIn = (table: Continuity, strike: Strike, { scenario, to }: B
   }
   engine.runUntil(to);
   const downtimeOf = downtimeIn(engine.world);
-  expect(table.services.map(({ name }) => downtimeOf(name))).toEqual(
-    playIn(table, strike).services.map(({ downtimeMs }) => downtimeMs),
+  const services = table.services.filter(
+    ({ name, isPlaceholder }) => name !== OTHER_MACHINES || isPlaceholder,
+  );
+  expect(services.map(({ name }) => downtimeOf(name))).toEqual(
+    playIn(table, strike)
+      .services.slice(0, services.length)
+      .map(({ downtimeMs }) => downtimeMs),
   );
 };
 
-const expectBoardOf = (table: Continuity, { board }: Beat) => {
+const expectBoardOf = (table: RiskTable, { board }: Beat) => {
   const shown = table.services.flatMap((row, i) => {
     const line = board!.rows.find(({ label }) => label === row.name);
     return line
-      ? columnsIn(table).map(({ cells }, k) => ({ row, cell: cells[i], value: line.cells[k].value }))
+      ? columnsIn(table)
+          .filter(({ failure }) => board!.columns!.includes(FAILURE_LABELS[failure]))
+          .map(({ cells }, k) => ({ cell: cells[i], value: line.cells[k].value }))
       : [];
   });
   expect(shown.length).toBeGreaterThanOrEqual(4 * Math.min(5, table.services.length));
-  for (const { row, cell, value } of shown) {
-    const { time, loss } = cellText(cell, row);
+  for (const { cell, value } of shown) {
+    const { time, loss } = cellText(cell);
     expect(value.startsWith('✗')).toBe(isMiss(cell));
     expect([time.replace('~', ''), loss]).toContain(value.replace('✗ ', ''));
   }
@@ -82,9 +91,10 @@ it.each<readonly [string, Scenario]>([...SAMPLES, ...COMPANIES])(
     const { beats, strike } = talkAbout(table, setup);
     expectBoardOf(table, beats.get('Results')!);
     expectPlayedAsIn(table, strike, beats.get('Recovery') ?? beats.get('Disaster')!);
-    expect(beats.has('Same disaster')).toBe(table.purchases.length > 0);
-    if (table.purchases.length === 0) return;
-    const after = { ...table, columns: table.purchases[0].columns };
+    const { purchase } = worstDisasterOf(table)!;
+    expect(beats.has('Same disaster')).toBe(purchase !== null);
+    if (!purchase) return;
+    const after = { ...table, columns: { ...table.columns, ...purchase.columns } };
     expectPlayedAsIn(after, strike, beats.get('Same disaster')!);
     expectBoardOf(after, beats.get('After the purchase')!);
   },

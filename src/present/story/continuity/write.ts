@@ -1,27 +1,36 @@
 /** Writes the talk about a continuity plan: the table, the worst disaster, and the same after the first purchase. */
-import { isMiss } from '../../../simulation/domain/runbook/judge.ts';
-import { factsOf } from '../../../plan/continuity/model/worst-fact.ts';
+import { isMiss } from '../../../simulation/domain/failures/judge.ts';
+import { factsOf } from '../../../plan/risks/model/table/worst-fact.ts';
 import { formatCount, formatQuantity } from '../../../lib/format/format.ts';
-import { rangeText } from '../../../plan/continuity/model/attack.ts';
-import { capitalized, playIn } from '../../../plan/continuity/model/cause.ts';
-import { headlineOf, paperLeadOf } from '../../../plan/continuity/model/headline.ts';
-import { cellsIn, cellsOfPlay } from '../../../plan/continuity/model/judge.ts';
+import { rangeText } from '../../../plan/risks/model/table/attack.ts';
+import { playIn } from '../../../plan/risks/model/table/cause.ts';
+import { headlineOf } from '../../../plan/risks/model/table/headline.ts';
+import { cellsIn } from '../../../plan/risks/model/table/columns.ts';
 import {
   gainOf,
   gainsDowntime,
   isSetting,
   purchaseText,
-} from '../../../plan/continuity/model/purchase-text.ts';
-import { runbookOf } from '../../../plan/continuity/model/runbook.ts';
-import { isSameStrike, type Strike, strikeTitle } from '../../../simulation/domain/runbook/strike.ts';
-import type { Continuity, Purchase } from '../../../plan/continuity/model/table.ts';
-import { ATTACK_CAVEAT, columnTitle, downtimeText } from '../../../plan/continuity/model/text.ts';
+} from '../../../plan/risks/model/table/purchase-text.ts';
+import { runbookOf } from '../../../plan/runbook/model/runbook.ts';
+import {
+  isSameStrike,
+  strikeTitle,
+  type RunbookStrike,
+  FAILURE_LABELS,
+} from '../../../simulation/domain/failures/strike.ts';
+import type { RiskTable, Purchase } from '../../../plan/risks/model/table/table.ts';
+import { ATTACK_CAVEAT, downtimeText } from '../../../plan/risks/model/table/text.ts';
 import { spanText } from '../../../simulation/domain/targets/time-text.ts';
 import { STORY_FORMAT } from '../../../simulation/scenario/file-kind.ts';
 import { fixed, MAX_SENTENCE, MAX_TITLE, notes } from '../beat-texts.ts';
 import type { StoryInput } from '../schema.ts';
 import { assumptionsBoard, purchaseBoard, resultsBoard } from './boards.ts';
 import { stageStrike, type StagedStrike, type StrikeFile } from './stage.ts';
+import { capitalizeFirst } from '../../../simulation/domain/text/listed.ts';
+import { paperLeadOf } from '../../../plan/runbook/model/paper-lead.ts';
+import { cellsOfPlay } from '../../../simulation/domain/failures/column.ts';
+import { worstDisasterOf } from '../../../plan/risks/model/table/rows.ts';
 
 type Beat = StoryInput['beats'][number];
 
@@ -30,7 +39,7 @@ const sentence = (...texts: string[]): string =>
   (texts.find(({ length }) => length <= MAX_SENTENCE) ?? texts.at(-1)!).replaceAll('{', '{{}');
 
 /** Results without a copy come first, since a purchase may cure them all and still meet no more targets. */
-const verdictText = (table: Continuity): string => {
+const verdictText = (table: RiskTable): string => {
   const cells = cellsIn(table);
   const [lost, missed] = (['noCopy', 'missed'] as const).map(
     (it) => cells.filter(({ verdict }) => verdict === it).length,
@@ -40,7 +49,6 @@ const verdictText = (table: Continuity): string => {
   const worst = factsOf(table).at(0);
   if (worst === 'lost') return 'data outside our services has no copy to restore';
   if (worst === 'unknown') return 'the way back from a disaster is unknown';
-  if (worst === 'down' && missed === 0) return 'a machine outside our services stays down';
   if (missed > 0)
     return `copies survive, but ${share(missed)} results ${missed === 1 ? 'falls' : 'fall'} short`;
   return cells.some(({ verdict }) => verdict === 'met')
@@ -48,11 +56,11 @@ const verdictText = (table: Continuity): string => {
     : 'a copy is always left';
 };
 
-const resultsBeat = (title: string, when: string, table: Continuity): Beat => {
+const resultsBeat = (title: string, when: string, table: RiskTable): Beat => {
   const { headline, cause } = headlineOf(table)!;
   return {
     title,
-    screen: sentence(`${when}, ${verdictText(table)}.`, `${capitalized(verdictText(table))}.`),
+    screen: sentence(`${when}, ${verdictText(table)}.`, `${capitalizeFirst(verdictText(table))}.`),
     table: resultsBoard(table),
     say: notes(
       headline,
@@ -66,7 +74,7 @@ const resultsBeat = (title: string, when: string, table: Continuity): Beat => {
 const MAX_FIGURES = 3;
 
 /** How a failure ends, as its runbook says. */
-const endingOf = (table: Continuity, strike: Strike): Pick<Beat, 'result' | 'figures' | 'say'> => {
+const endingOf = (table: RiskTable, strike: RunbookStrike): Pick<Beat, 'result' | 'figures' | 'say'> => {
   const { headline, cause, steps, caveat, stranded } = runbookOf(table, strike);
   const cells = cellsOfPlay(table.services, playIn(table, strike));
   const back = cells.filter((cell) => !stranded.some(({ service }) => service === cell.service));
@@ -100,12 +108,12 @@ const endingOf = (table: Continuity, strike: Strike): Pick<Beat, 'result' | 'fig
   };
 };
 
-const struck = (strike: Strike, ...before: string[]): string =>
+const struck = (strike: RunbookStrike, ...before: string[]): string =>
   sentence(
-    ...[strikeTitle(strike), columnTitle(strike.failure)].map((it) => [...before, `${it}.`].join(' ')),
+    ...[strikeTitle(strike), FAILURE_LABELS[strike.failure]].map((it) => [...before, `${it}.`].join(' ')),
   );
 
-const disasterBeats = (table: Continuity, strike: Strike, staged: StagedStrike): Beat[] => {
+const disasterBeats = (table: RiskTable, strike: RunbookStrike, staged: StagedStrike): Beat[] => {
   const [screen, ending] = [struck(strike), endingOf(table, strike)];
   const say =
     strike.failure === 'ransomware'
@@ -120,8 +128,8 @@ const disasterBeats = (table: Continuity, strike: Strike, staged: StagedStrike):
 };
 
 /** A purchase may help one service and leave the end of the recovery as it was. The result then names that service. */
-const endingWith = (table: Continuity, { columns, changes }: Purchase, strike: Strike) => {
-  const ending = endingOf({ ...table, columns }, strike);
+const endingWith = (table: RiskTable, { columns, changes }: Purchase, strike: RunbookStrike) => {
+  const ending = endingOf({ ...table, columns: { ...table.columns, ...columns } }, strike);
   const change = changes.find(({ before, after }) =>
     [before, after].every((it) => isSameStrike(it.strike, strike)),
   );
@@ -135,14 +143,16 @@ const endingWith = (table: Continuity, { columns, changes }: Purchase, strike: S
 };
 
 const purchaseBeats = (
-  table: Continuity,
+  table: RiskTable,
   purchase: Purchase,
-  strike: Strike,
+  strike: RunbookStrike,
   staged: StagedStrike,
 ): Beat[] => {
   const { heading, effect, gain } = purchaseText(purchase, table);
-  const after = { ...table, columns: purchase.columns };
-  const later = table.purchases.slice(1).map((it) => `Then ${purchaseText(it, table).heading}.`);
+  const after = { ...table, columns: { ...table.columns, ...purchase.columns } };
+  const later = table.purchases.flatMap((it) =>
+    it === purchase ? [] : `For another failure, ${purchaseText(it, table).heading}.`,
+  );
   return [
     {
       title: 'Purchase',
@@ -165,8 +175,8 @@ const purchaseBeats = (
 
 /** `today` is `strike` on the setup, and `bought` the same after the first purchase, if there is one. */
 export const continuityStory = (
-  table: Continuity,
-  strike: Strike,
+  table: RiskTable,
+  strike: RunbookStrike,
   today: StrikeFile,
   bought: StrikeFile | null,
 ): StoryInput => {
@@ -190,11 +200,11 @@ export const continuityStory = (
       {
         title: 'Today',
         screen: `We run ${formatQuantity(table.services.length, 'service')} on ${formatQuantity(table.machines, 'machine')}.`,
-        say: 'A service is what people do, such as taking orders. We simulated four failures, and the recovery from each.',
+        say: 'A service is what people do, such as taking orders. We simulated six failures, and the recovery from each.',
       },
       resultsBeat('Results', 'Today', table),
       ...disasterBeats(table, strike, open),
-      ...(proposal ? purchaseBeats(table, table.purchases[0], strike, proposal) : []),
+      ...(proposal ? purchaseBeats(table, worstDisasterOf(table)!.purchase!, strike, proposal) : []),
       ...(table.assumptions.length > 0 ? [closing] : []),
     ],
     files: { 'today.json': open.datacenter, ...(proposal && { 'purchase.json': proposal.datacenter }) },

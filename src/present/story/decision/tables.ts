@@ -18,7 +18,6 @@ import { beyondTodayText, type Decision } from '../../../plan/cost/model/text.ts
 import { upgradeIn } from '../../../plan/cost/model/upgrade.ts';
 import { amountText, roughText } from '../../../simulation/domain/business-figures/amount-text.ts';
 import { termText } from '../../../simulation/domain/business-figures/plan-text.ts';
-import { capitalizeFirst } from '../../../plan/risks/model/page/wording.ts';
 import { formatCount, formatMB } from '../../../lib/format/format.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 import type { StoryInput } from '../schema.ts';
@@ -31,6 +30,7 @@ import {
   spokenDowntime,
   readWordsIn,
 } from './wording.ts';
+import { capitalizeFirst } from '../../../simulation/domain/text/listed.ts';
 
 type Table = NonNullable<StoryInput['beats'][number]['table']>;
 type Payments = Pick<Bill, 'now' | 'perYear'>;

@@ -11,7 +11,6 @@ import { decisionOf, easingText, costVerdictOf, type Decision } from '../../../p
 import { sentences } from '../../../simulation/domain/diagnosis/wording.ts';
 import { amountText, roughText } from '../../../simulation/domain/business-figures/amount-text.ts';
 import { termText } from '../../../simulation/domain/business-figures/plan-text.ts';
-import { capitalizeFirst } from '../../../plan/risks/model/page/wording.ts';
 import { formatQuantity } from '../../../lib/format/format.ts';
 import { STORY_FORMAT } from '../../../simulation/scenario/file-kind.ts';
 import type { StoryInput } from '../schema.ts';
@@ -27,6 +26,7 @@ import {
   targetsTable,
 } from './tables.ts';
 import { effectTexts, hostsText, outageLossText, spokenDowntime } from './wording.ts';
+import { capitalizeFirst } from '../../../simulation/domain/text/listed.ts';
 
 type Beat = StoryInput['beats'][number];
 

@@ -22,6 +22,7 @@ import {
   whole,
   type Actions,
 } from './field.ts';
+import { OWN_TARGET_LABELS } from '../targets/own-targets.ts';
 
 const MACHINES = [0, SERVICE_LIMITS.machines] as const;
 const SERVICES = [0, SERVICE_LIMITS.services] as const;
@@ -57,6 +58,17 @@ const SERVICE_CHANGES = allOptional({
   servers: list(id('server'), MACHINES),
   ...SERVICE_SETTINGS,
 });
+
+const OWN_TARGETS = allOptional(
+  mapValues(OWN_TARGET_LABELS, (label) =>
+    number([0, SERVICE_LIMITS.targetMinutes], {
+      unit: 'minutes',
+      nullable: true,
+      inForm: false,
+      description: `${label}, in minutes; null removes this target`,
+    }),
+  ),
+);
 
 export const service = text('name', { description: 'The name of the service' });
 
@@ -100,6 +112,7 @@ export const BUSINESS_ACTIONS = {
       service,
       name: text('name', { optional: true, creates: 'service', title: 'New name' }),
       ...SERVICE_CHANGES,
+      ...OWN_TARGETS,
     },
   },
   removeService: {

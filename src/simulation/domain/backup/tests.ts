@@ -1,5 +1,5 @@
 /** Real tests of a restore or a recovery, which the user records, and what they say about a store (R-2116). */
-import type { FailureKind } from '../runbook/runbook.ts';
+import type { RunbookFailure } from '../failures/runbook.ts';
 import { storesOf, STORE_LIMITS, type StoreTests } from './stores.ts';
 
 /** A restore of `gigabytes` from `store`, or a rehearsal of a `failure` that timed a `service`. It is private. */
@@ -11,7 +11,7 @@ export type RecoveryTest<Store = string> = {
   passed?: boolean | undefined;
   store?: Store | undefined;
   gigabytes?: number | undefined;
-  failure?: FailureKind | undefined;
+  failure?: RunbookFailure | undefined;
   service?: string | undefined;
 };
 

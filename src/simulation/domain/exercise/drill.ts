@@ -8,7 +8,7 @@ import { MINUTE, type SimMs } from '../units.ts';
 import type { Inquiry } from './evidence.ts';
 import type { RepairObject } from './repairs.ts';
 import type { Seat } from './seat.ts';
-import type { FailureKind } from '../runbook/runbook.ts';
+import type { RunbookFailure } from '../failures/runbook.ts';
 
 export const DRILL_FORMAT_PREFIX = 'failover-lab-drill/';
 export const DRILL_FORMAT = 'failover-lab-drill/7';
@@ -127,7 +127,7 @@ export type Mistake = Criterion & {
  * The failure of a drill that is about the recovery, not about finding a cause. The console shows the damage, and the
  * downtime of services counts from `at`. With `runbook`, the learner may read the steps of the solution.
  */
-export type KnownDisaster = { failure: FailureKind; at: SimMs; runbook: boolean };
+export type KnownDisaster = { failure: RunbookFailure; at: SimMs; runbook: boolean };
 
 /** After a disaster, a service may be back this much later than in the runbook, because a person needs time to act. */
 export const GRACE_MS: SimMs = 10 * MINUTE;

@@ -1,7 +1,7 @@
 /** The one rule for what is private. Exports for others ask before they send it, and the one file before it stores it. */
 import { hasEnteredMoney } from '../business-figures/entered-money.ts';
 import type { Scenario } from '../scenario.ts';
-import { hasRunbook } from '../runbook/runbook.ts';
+import { hasRunbook } from '../failures/runbook.ts';
 
 /** Matches the name of an assessed datacenter, the only mark that earlier versions of the assessment left. */
 export const ASSESSED = /^[\d,]+\sconverted\sservers? on [\d,]+ hosts/;

@@ -10,11 +10,17 @@ export type ChangeInfo = {
   summary: string;
   /** The change applies to a storage pool, which is listed among the arrays. */
   isOfPool?: true;
+  /**
+   * The causes that it can end: the kinds of reason why machines stay down, the parts that it gives a spare, and what a
+   * service lacks (`noCopy`, `lostWork`, `downtime`). Only a play shows whether it does.
+   */
+  ends?: readonly string[];
 };
 
 export const CHANGES = {
   oneMoreNode: {
     of: 'clusters',
+    ends: ['memory', 'parked', 'apart', 'tooMany', 'noOwner', 'votes', 'pool'],
     label: 'One more node',
     phrase: 'one more node in {name}',
     summary: 'The new node is like the last one and starts empty. The quorum configuration stays the same.',
@@ -33,18 +39,21 @@ export const CHANGES = {
   },
   witness: {
     of: 'clusters',
+    ends: ['votes', 'network'],
     label: 'Add a witness',
     phrase: 'a witness for {name}',
     summary: 'Node Majority becomes Node and File Share Majority.',
   },
   outsideWitness: {
     of: 'clusters',
+    ends: ['votes', 'network'],
     label: 'A witness outside the sites',
     phrase: 'a witness outside the sites for {name}',
     summary: 'The witness is a file share in a third location, which no loss of a site affects.',
   },
   nodeVotes: {
     of: 'clusters',
+    ends: ['votes', 'network'],
     label: 'Votes for the nodes',
     phrase: 'votes for the nodes of {name}',
     summary: 'Disk Only becomes Node and Disk Majority.',
@@ -57,6 +66,7 @@ export const CHANGES = {
   },
   newestVersion: {
     of: 'clusters',
+    ends: ['site'],
     label: 'Windows Server 2025',
     phrase: 'Windows Server 2025 on {name}',
     summary:
@@ -64,6 +74,7 @@ export const CHANGES = {
   },
   liveMigration: {
     of: 'clusters',
+    ends: ['migration'],
     label: 'Live migration (from 2008 R2)',
     phrase: 'live migration (2008 R2 or later) in {name}',
     summary:
@@ -71,12 +82,14 @@ export const CHANGES = {
   },
   secondNetwork: {
     of: 'clusters',
+    ends: ['network'],
     label: 'One more cluster network',
     phrase: 'one more cluster network in {name}',
     summary: 'Each node gets an adapter on a new heartbeat network with its own switch.',
   },
   shorterIsolation: {
     of: 'clusters',
+    ends: ['restart'],
     label: 'Resiliency period of 10 s',
     phrase: 'a resiliency period of 10 s in {name}',
     summary:
@@ -90,24 +103,28 @@ export const CHANGES = {
   },
   quarterMoreMemory: {
     of: 'clusters',
+    ends: ['memory', 'parked'],
     label: '25 % more memory in each node',
     phrase: '25 % more memory in each node of {name}',
     summary: 'The virtual machines keep their memory settings.',
   },
   halfMoreMemory: {
     of: 'clusters',
+    ends: ['memory', 'parked'],
     label: '50 % more memory in each node',
     phrase: '50 % more memory in each node of {name}',
     summary: 'The virtual machines keep their memory settings.',
   },
   moreMemory: {
     of: 'clusters',
+    ends: ['memory', 'parked'],
     label: 'Twice the memory in each node',
     phrase: 'twice the memory in each node of {name}',
     summary: 'The virtual machines keep their memory settings.',
   },
   sameProcessors: {
     of: 'clusters',
+    ends: ['savedState'],
     label: 'The same processors in all nodes',
     phrase: 'the same processors in all nodes of {name}',
     summary: 'All nodes get the processor type of the first node.',
@@ -126,6 +143,7 @@ export const CHANGES = {
   },
   secondPath: {
     of: null,
+    ends: ['path'],
     label: 'A second storage path',
     phrase: 'a second storage path',
     summary: 'Each host with one path gets a second adapter on a separate switch, with Multipath I/O.',
@@ -138,12 +156,14 @@ export const CHANGES = {
   },
   teamedAdapters: {
     of: null,
+    ends: ['adapter'],
     label: 'Teamed adapters for virtual machines',
     phrase: 'teamed adapters for virtual machines',
     summary: 'A single adapter for virtual machines becomes a team of two on the same switch.',
   },
   secondDomainController: {
     of: null,
+    ends: ['directory'],
     label: 'One more domain controller',
     phrase: 'one more domain controller',
     summary: 'The new domain controller and DNS server is a separate computer outside the clusters.',
@@ -175,6 +195,7 @@ export const CHANGES = {
   },
   moreEsxMemory: {
     of: null,
+    ends: ['memory', 'parked'],
     label: 'Twice the memory in each ESX host',
     phrase: 'twice the memory in each ESX host',
     summary: 'The virtual machines keep their memory settings.',
@@ -188,12 +209,14 @@ export const CHANGES = {
   },
   secondSwitch: {
     of: 'networks',
+    ends: ['switch', 'adapter'],
     label: 'A second switch',
     phrase: 'a second switch for {name}',
     summary: 'Each host on that network gets another adapter for the same purpose, on a separate switch.',
   },
   secondController: {
     of: 'arrays',
+    ends: ['controller'],
     label: 'A second controller',
     phrase: 'a second controller in {name}',
     summary: 'The LUNs are divided between both controllers.',
@@ -248,12 +271,14 @@ export const CHANGES = {
   },
   highlyAvailable: {
     of: 'vms',
+    ends: ['notClustered'],
     label: 'High availability',
     phrase: 'high availability for {name}',
     summary: 'The cluster of its host manages the virtual machine.',
   },
   allOwners: {
     of: 'vms',
+    ends: ['memory', 'parked', 'noOwner'],
     label: 'All nodes as possible owners',
     phrase: 'all nodes as possible owners of {name}',
     summary:
@@ -261,6 +286,7 @@ export const CHANGES = {
   },
   autoStart: {
     of: 'vms',
+    ends: ['idle'],
     label: 'Automatic start after a failover',
     phrase: 'automatic start for {name}',
     summary:
@@ -275,6 +301,7 @@ export const CHANGES = {
   },
   processorCompatibility: {
     of: 'vms',
+    ends: ['otherProcessors'],
     label: 'Processor compatibility (from 2008 R2)',
     phrase: 'processor compatibility for {name} on 2008 R2 or later',
     summary:
@@ -298,10 +325,102 @@ export const CHANGES = {
     phrase: 'half the memory for {name}',
     summary: 'The virtual machine has and uses half as much memory.',
   },
+  keepLonger: {
+    of: null,
+    ends: ['noCopy', 'downtime'],
+    label: 'Keep backups longer',
+    phrase: 'weekly points that reach back a month',
+    summary: 'Each short store that ransomware cannot reach also keeps weekly points.',
+  },
+  logs: {
+    of: null,
+    ends: ['lostWork'],
+    label: 'Log backups',
+    phrase: 'log backups of the databases',
+    summary: 'Each store without them backs up the logs of its database servers every 15 minutes.',
+  },
+  runMachines: {
+    of: null,
+    ends: ['downtime'],
+    label: 'Run machines from backups',
+    phrase: 'machines that run from their backups',
+    summary: 'Each store with the hosts starts machines before it copies them back.',
+  },
+  cloud: {
+    of: null,
+    ends: ['noCopy', 'lostWork', 'downtime'],
+    label: 'An immutable cloud backup',
+    phrase: 'an immutable cloud backup',
+    summary: 'All machines are also backed up to a store outside that nobody can delete.',
+  },
+  immutableServer: {
+    of: null,
+    ends: ['noCopy', 'lostWork', 'downtime'],
+    label: 'An immutable backup server',
+    phrase: 'an immutable backup server',
+    summary: 'The new store runs machines, and stands in another site if there is one.',
+  },
+  provider: {
+    of: null,
+    ends: ['noCopy', 'lostWork', 'downtime'],
+    label: 'A provider that runs the machines',
+    phrase: 'a provider that runs the machines',
+    summary: 'A provider gets the changes every 15 minutes, and starts the machines after a disaster.',
+  },
+  spares: {
+    of: null,
+    ends: ['equipment'],
+    label: 'Spare equipment',
+    phrase: 'spare equipment',
+    summary: 'Equipment is replaced within 3 hours, by a spare that is kept off site.',
+  },
+  rotatedDisks: {
+    of: null,
+    ends: ['noCopy', 'lostWork', 'downtime'],
+    label: 'Rotated disks',
+    phrase: 'rotated disks',
+    summary: 'All machines are also backed up to removable disks, which are kept off site.',
+  },
+  secondNas: {
+    of: null,
+    ends: ['noCopy', 'lostWork', 'downtime'],
+    label: 'A NAS in another site',
+    phrase: 'a NAS in another site',
+    summary: 'All machines are also backed up to a store in the other site.',
+  },
+  replicas: {
+    of: null,
+    ends: ['noCopy', 'lostWork', 'downtime'],
+    label: 'Replicas on a single host',
+    phrase: 'replicas on a single host',
+    summary: 'A host outside the clusters gets the memory and disks for replicas, the most urgent first.',
+  },
+  leaveDomain: {
+    of: null,
+    ends: ['noCopy', 'lostWork', 'downtime'],
+    label: 'A replica host outside the domain',
+    phrase: 'a replica host outside the domain',
+    summary: 'Ransomware does not reach the host, and its replicas keep hourly recovery points.',
+  },
 } as const satisfies Record<string, ChangeInfo>;
 
 export type ChangeKind = keyof typeof CHANGES;
 export const CHANGE_KINDS = Object.keys(CHANGES) as ChangeKind[];
+
+export const PROTECTION_KINDS = [
+  'keepLonger',
+  'logs',
+  'runMachines',
+  'cloud',
+  'immutableServer',
+  'provider',
+  'spares',
+  'rotatedDisks',
+  'secondNas',
+  'replicas',
+  'leaveDomain',
+] as const;
+export type ProtectionKind = (typeof PROTECTION_KINDS)[number];
 
 /**
  * The changes that only Plan tries. Compare replays a history, whose actions need the original hosts and do not account
@@ -313,9 +432,13 @@ const PLANNED_KINDS = [
   'frequentReplicas',
   'continuousCopy',
   'synchronousCopy',
+  ...PROTECTION_KINDS,
 ] as const;
 export type PlannedKind = (typeof PLANNED_KINDS)[number];
 export const COMPARED_KINDS = CHANGE_KINDS.filter((kind) => !PLANNED_KINDS.some((it) => it === kind));
+
+export const canEnd = (kind: ChangeKind, cause: string): boolean =>
+  (CHANGES[kind] as ChangeInfo).ends?.includes(cause) ?? false;
 
 export const isOfPool = (kind: ChangeKind): boolean => 'isOfPool' in CHANGES[kind];
 

@@ -40,8 +40,9 @@ export type Service = {
   salesLostPercent: number;
   /** The cost of a working hour without the service, in place of what follows from these shares. */
   costPerHour?: number | undefined;
-  /** The downtime and the lost work that the company can bear; left out: any. */
+  /** Its own targets; left out: those of the datacenter. Without a second downtime, the first also counts in a disaster. */
   downtimeMinutes?: number | undefined;
+  disasterMinutes?: number | undefined;
   lostWorkMinutes?: number | undefined;
   /** When the service began and ended; left out if it has existed from the start, or still exists. */
   from?: SimMs;

@@ -1,5 +1,5 @@
 import type { HourOrigin } from '../business-figures/money.ts';
-import type { TargetName, Targets } from './targets.ts';
+import { type TargetName, type Targets, PRESETS, presetOf, FIRST_TARGETS } from './targets.ts';
 
 export type StoredTargets = {
   /** Left out: no design is recommended. */
@@ -47,9 +47,11 @@ export type PresentTargets = {
 export const TARGET_LABELS: Record<TargetName, string> = {
   hostMinutes: 'Downtime allowed if a host or switch fails',
   storageMinutes: 'Downtime allowed if storage fails',
-  siteMinutes: 'Downtime allowed if the site is lost',
+  siteMinutes: 'Downtime allowed after a fire or destroyed storage',
   patchingMinutes: 'Downtime allowed for patching',
   lostWorkMinutes: 'Lost work allowed',
+  attackMinutes: 'Downtime allowed after ransomware',
+  attackLostWorkMinutes: 'Lost work allowed after ransomware',
 };
 
 /** Returns a value for each target, always in the same order, on which the hash depends. */
@@ -58,3 +60,9 @@ export const forEachTarget = <T>(valueOf: (name: TargetName) => T): Record<Targe
     TargetName,
     T
   >;
+
+/** Targets that lack those for an attack get them from their preset, or else from Standard. */
+export const withAttackTargets = (given: { [Name in TargetName]?: number | null | undefined }): Targets => {
+  const { targets } = PRESETS[presetOf(given as Partial<Targets>, FIRST_TARGETS) ?? 'standard'];
+  return forEachTarget((name) => (given[name] === undefined ? targets[name] : given[name]));
+};

@@ -1,4 +1,4 @@
-/** How long a company may be down, and how much work it may lose. See docs/cost.md. */
+/** How long a company may be down, and how much work it may lose. See docs/risks.md. */
 
 /** `host` stands for a host or a switch. */
 export const TARGET_ROWS = ['host', 'storage', 'site', 'patching'] as const;
@@ -11,16 +11,18 @@ export const TARGET_ROW_LABELS: Record<TargetRow, string> = {
   patching: 'Patching',
 };
 
-export const TARGET_NAMES = [
+/** The targets that every stored datacenter has. */
+export const FIRST_TARGETS = [
   'hostMinutes',
   'storageMinutes',
   'siteMinutes',
   'patchingMinutes',
   'lostWorkMinutes',
 ] as const;
+export const TARGET_NAMES = [...FIRST_TARGETS, 'attackMinutes', 'attackLostWorkMinutes'] as const;
 export type TargetName = (typeof TARGET_NAMES)[number];
 
-/** Null accepts any outcome. The limit for lost work applies to every row that is not accepted. */
+/** Null accepts any outcome. `siteMinutes` is for both disasters. The attack has its own limit for lost work. */
 export type Targets = Record<TargetName, number | null>;
 
 /** What an owner can rule out replacing, whatever that would save. */
@@ -30,7 +32,10 @@ export type RetainableAsset = (typeof RETAINABLE_ASSETS)[number];
 export const PRESET_NAMES = ['basic', 'standard', 'critical'] as const;
 export type PresetName = (typeof PRESET_NAMES)[number];
 
-/** The Standard preset stands for an ordinary cluster, so it rules out neither a single array nor quick migration. */
+/**
+ * The Standard preset stands for an ordinary cluster, so it rules out neither a single array nor quick migration. None
+ * limits the downtime after an attack, because no purchase shortens its containment.
+ */
 export const PRESETS: Record<PresetName, { label: string; summary: string; targets: Targets }> = {
   basic: {
     label: 'Basic',
@@ -41,6 +46,8 @@ export const PRESETS: Record<PresetName, { label: string; summary: string; targe
       siteMinutes: null,
       patchingMinutes: 60,
       lostWorkMinutes: 1_440,
+      attackMinutes: null,
+      attackLostWorkMinutes: 10_080,
     },
   },
   standard: {
@@ -52,6 +59,8 @@ export const PRESETS: Record<PresetName, { label: string; summary: string; targe
       siteMinutes: null,
       patchingMinutes: 5,
       lostWorkMinutes: 15,
+      attackMinutes: null,
+      attackLostWorkMinutes: 1_440,
     },
   },
   critical: {
@@ -63,14 +72,18 @@ export const PRESETS: Record<PresetName, { label: string; summary: string; targe
       siteMinutes: 60,
       patchingMinutes: 0,
       lostWorkMinutes: 15,
+      attackMinutes: null,
+      attackLostWorkMinutes: 1_440,
     },
   },
 };
 
-export const presetOf = (targets: Targets): PresetName | null =>
-  PRESET_NAMES.find((preset) =>
-    TARGET_NAMES.every((name) => PRESETS[preset].targets[name] === targets[name]),
-  ) ?? null;
+export const presetOf = (
+  targets: Partial<Targets>,
+  names: readonly TargetName[] = TARGET_NAMES,
+): PresetName | null =>
+  PRESET_NAMES.find((preset) => names.every((name) => PRESETS[preset].targets[name] === targets[name])) ??
+  null;
 
 /** Thirty days, the longest repair that can be entered. */
 export const MAX_TARGET_MINUTES = 43_200;

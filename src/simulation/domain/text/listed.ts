@@ -14,3 +14,5 @@ export const listed = (names: readonly string[], max = NAMED): string => {
 /** `1 node`, `3 nodes`. Pass `several` for an irregular plural. */
 export const counted = (amount: number, noun: string, several = `${noun}s`): string =>
   `${amount} ${amount === 1 ? noun : several}`;
+
+export const capitalizeFirst = (words: string): string => words[0].toUpperCase() + words.slice(1);

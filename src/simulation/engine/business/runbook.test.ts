@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { productDatacenter } from '../../../testing/datacenters/product-datacenters.ts';
 import { isPrivate } from '../../domain/import/real-names.ts';
-import { contactOf, withOwner, withOwnStep, withPhone } from '../../domain/runbook/edits.ts';
-import { EMPTY_RUNBOOK, type OwnRunbook } from '../../domain/runbook/runbook.ts';
+import { contactOf, withOwner, withOwnStep, withPhone } from '../../domain/failures/edits.ts';
+import { EMPTY_RUNBOOK, type OwnRunbook } from '../../domain/failures/runbook.ts';
 import { renamedDesign } from '../../replay/files/neutral/renamed-design.ts';
 import { setupOf } from '../../replay/setup/setup-of.ts';
 import { parseScenario } from '../../scenario/parse.ts';

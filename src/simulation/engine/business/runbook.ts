@@ -1,6 +1,6 @@
 /** The action that changes the user's own steps and contacts. */
 import { same } from '../../../lib/same.ts';
-import { EMPTY_RUNBOOK, RUNBOOK_COMMAND, type OwnRunbook } from '../../domain/runbook/runbook.ts';
+import { EMPTY_RUNBOOK, RUNBOOK_COMMAND, type OwnRunbook } from '../../domain/failures/runbook.ts';
 import { refuse, type CommandRule } from '../checks/command-rule.ts';
 import { copy } from '../kernel/copy.ts';
 import type { World } from '../kernel/world.ts';

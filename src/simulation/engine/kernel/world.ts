@@ -15,7 +15,7 @@ import type { Priority } from './priority.ts';
 import type { Queue } from './queue.ts';
 import type { RandomStream } from './random.ts';
 import type { StoredTargets } from '../../domain/targets/stored-targets.ts';
-import type { OwnRunbook } from '../../domain/runbook/runbook.ts';
+import type { OwnRunbook } from '../../domain/failures/runbook.ts';
 
 /** The entity that owns a queue entry. The entry runs only if the entity's `timer` still holds its `seq`. */
 export type TimerOwner = { [K in Timed]: { kind: K; id: IdOf<K> } }[Timed];
@@ -77,7 +77,7 @@ export type ClusterDatabaseChange = {
 };
 
 /** Increase this whenever the stored form of a world changes shape. A test checks it (`docs/stored-formats.md`). */
-export const WORLD_VERSION = 48;
+export const WORLD_VERSION = 49;
 
 /** The whole state of a simulation, as plain data. `nextFact` is the id of the next event. */
 export type World = Tables & {

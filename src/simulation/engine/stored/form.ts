@@ -28,7 +28,7 @@ import {
   type World,
 } from '../kernel/world.ts';
 import { storedTargets, type StoredTargets } from '../../domain/targets/stored-targets.ts';
-import type { OwnRunbook } from '../../domain/runbook/runbook.ts';
+import type { OwnRunbook } from '../../domain/failures/runbook.ts';
 
 export type StoredWorld = StoredTargets & {
   version: number;

@@ -28,6 +28,7 @@ import type { Note } from '../../domain/connect/note.ts';
 import { type BackupStore, keepDaysOf, storesOf, withoutBackupHours } from '../../domain/backup/stores.ts';
 import { testedFields, testWithoutResult } from '../../domain/backup/tests.ts';
 import { newStore } from '../records/stores.ts';
+import { withAttackTargets } from '../../domain/targets/stored-targets.ts';
 
 /** Version 12 has no list of outages: each machine stores its own last four. */
 type StoredWorld12 = Omit<StoredWorld, 'outages'>;
@@ -229,6 +230,10 @@ const fromVersion47 = (state: StoredWorld): StoredWorld => {
   return { ...state, ...(tests.length > 0 && { tests }), records: { ...state.records, stores, disasters } };
 };
 
+/** Version 48 has no targets for an attack. */
+const fromVersion48 = (state: StoredWorld): StoredWorld =>
+  state.targets ? { ...state, targets: withAttackTargets(state.targets) } : state;
+
 /** Each function upgrades from the version that is its key to the next, and takes what that version stored. */
 const UPGRADES: Record<number, (stored: never) => { version: number }> = {
   11: fromVersion11,
@@ -244,6 +249,7 @@ const UPGRADES: Record<number, (stored: never) => { version: number }> = {
   44: fromVersion44,
   46: fromVersion46,
   47: fromVersion47,
+  48: fromVersion48,
 };
 
 /**

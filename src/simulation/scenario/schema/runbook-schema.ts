@@ -1,7 +1,7 @@
 /** Schema of the user's own steps and contacts in a datacenter file. */
 import { z } from 'zod';
-import { RUNBOOK_FIELDS } from '../../domain/runbook/action.ts';
-import type { OwnRunbook } from '../../domain/runbook/runbook.ts';
+import { RUNBOOK_FIELDS } from '../../domain/failures/action.ts';
+import type { OwnRunbook } from '../../domain/failures/runbook.ts';
 import { shapeInFile } from './action-fields.ts';
 
 // The cast is needed because a shape that is derived from an action's fields has no static type.

@@ -32,8 +32,11 @@ export const needs = about(
 const machines = (description: string) =>
   about(listSchema(name, SERVICE_LIMITS.machines), description).default([]);
 
-const target = (description: string) =>
-  about(measureSchema(0, SERVICE_LIMITS.targetMinutes, 'minutes'), `${description}; default: any`).optional();
+const target = (description: string, otherwise = 'the target of the datacenter') =>
+  about(
+    measureSchema(0, SERVICE_LIMITS.targetMinutes, 'minutes'),
+    `${description}; default: ${otherwise}`,
+  ).optional();
 
 const service = z.strictObject({
   name,
@@ -69,7 +72,8 @@ const service = z.strictObject({
     measureSchema(0, SERVICE_LIMITS.costPerHour),
     'The cost of a working hour without it; default: what its lost work and sales cost',
   ).optional(),
-  downtimeMinutes: target('The downtime that the company can bear'),
+  downtimeMinutes: target('The downtime that the company can bear if a host, a switch or storage fails'),
+  disasterMinutes: target('The same after a fire or destroyed storage', 'as `downtimeMinutes`'),
   lostWorkMinutes: target('The lost work that the company can bear'),
 });
 

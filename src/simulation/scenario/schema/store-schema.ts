@@ -10,7 +10,7 @@ import {
 import { DEFAULT_RECOVERY_MINUTES, EQUIPMENT_LIMITS, MAX_EQUIPMENT } from '../../domain/backup/equipment.ts';
 import { MAX_TESTS, TEST_LIMITS } from '../../domain/backup/tests.ts';
 import { WEEKDAYS } from '../../domain/business-figures/working-hours.ts';
-import { FAILURE_KINDS } from '../../domain/runbook/runbook.ts';
+import { RUNBOOK_FAILURES } from '../../domain/failures/runbook.ts';
 import { LIMITS } from '../limits.ts';
 import { TEXTS } from './action-fields.ts';
 import { line, listSchema, measureSchema, name, oneOf, wholeSchema } from './fields.ts';
@@ -127,7 +127,7 @@ export const tests = optional(
         measureSchema(...TEST_LIMITS.gigabytes, 'GB'),
         'What it restored. A passed restore with its size and time sets the rate of its store',
       ),
-      failure: optional(oneOf(FAILURE_KINDS), 'The failure that it rehearsed'),
+      failure: optional(oneOf(RUNBOOK_FAILURES), 'The failure that it rehearsed'),
       service: optional(name, 'The service whose downtime it measured'),
     }),
     MAX_TESTS,

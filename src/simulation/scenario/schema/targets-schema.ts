@@ -1,16 +1,19 @@
 /** Schemas of the targets in a datacenter file. */
 import { z } from 'zod';
-import { forEachTarget, TARGET_LABELS } from '../../domain/targets/stored-targets.ts';
+import { forEachTarget, TARGET_LABELS, withAttackTargets } from '../../domain/targets/stored-targets.ts';
 import { MAX_TARGET_MINUTES } from '../../domain/targets/targets.ts';
 import { measureSchema } from './fields.ts';
 
-const targets = z.strictObject(
-  forEachTarget((name) =>
-    measureSchema(0, MAX_TARGET_MINUTES, 'minutes')
-      .nullable()
-      .meta({ description: `${TARGET_LABELS[name]}; null accepts the risk` }),
-  ),
-);
+const targets = z
+  .strictObject(
+    forEachTarget((name) =>
+      measureSchema(0, MAX_TARGET_MINUTES, 'minutes')
+        .nullable()
+        .meta({ description: `${TARGET_LABELS[name]}; null accepts the risk` }),
+    ),
+  )
+  .partial({ attackMinutes: true, attackLostWorkMinutes: true })
+  .transform(withAttackTargets);
 
 const alreadyOwned = z
   .boolean()

@@ -7,8 +7,16 @@ import { CLUSTER_EDITS } from './clusters.ts';
 import type { ScenarioEdit } from './edit.ts';
 import { ARRAY_EDITS, DATACENTER_EDITS, NETWORK_EDITS } from './hardware.ts';
 import { MACHINE_EDITS } from './machines.ts';
+import { PROTECTION_EDITS } from './backups.ts';
 
-const EDITS = { ...CLUSTER_EDITS, ...DATACENTER_EDITS, ...NETWORK_EDITS, ...ARRAY_EDITS, ...MACHINE_EDITS };
+const EDITS = {
+  ...CLUSTER_EDITS,
+  ...DATACENTER_EDITS,
+  ...NETWORK_EDITS,
+  ...ARRAY_EDITS,
+  ...MACHINE_EDITS,
+  ...PROTECTION_EDITS,
+};
 const NOUNS = { clusters: 'cluster', networks: 'network', arrays: 'storage array', vms: 'virtual machine' };
 
 const edit = (scenario: Scenario, change: Change & { original: Scenario }): string | void => {

@@ -1,4 +1,4 @@
-import type { Change, CHANGES, ChangeInfo, ChangeKind } from '../../domain/replay/changes.ts';
+import type { Change, CHANGES, ChangeInfo, ChangeKind, ProtectionKind } from '../../domain/replay/changes.ts';
 import type { Scenario, ScenarioNic } from '../../domain/scenario.ts';
 import { freeName } from '../../domain/setup/free-name.ts';
 
@@ -11,9 +11,9 @@ export type ScenarioEdit<Target> = (
 
 /** The edits of all changes of one kind of object. */
 export type ScenarioEdits<Of extends ChangeInfo['of']> = {
-  [K in ChangeKind as (typeof CHANGES)[K]['of'] extends Of ? K : never]: ScenarioEdit<
-    Of extends keyof Scenario ? Scenario[Of][number] : Scenario
-  >;
+  [
+    K in Exclude<ChangeKind, ProtectionKind> as (typeof CHANGES)[K]['of'] extends Of ? K : never
+  ]: ScenarioEdit<Of extends keyof Scenario ? Scenario[Of][number] : Scenario>;
 };
 
 /** Adds a network with its own switch and subnet, and returns its name. */

@@ -9,18 +9,16 @@ import { asImported, untruePrice, untrueTiles } from './risks.ts';
 const seeds = (count: number) => Array.from({ length: count }, (_, number) => `risks/${number}`);
 
 it.each(seeds(sampleSize(1, 40)))(
-  'given the history %s, then each tile says what its failure plays',
+  'given the history %s, then the worst case of each kind says what its failure plays',
   (seed) => expect(untrueTiles(randomHistory(seed))).toEqual([]),
 );
 
-it.each(seeds(sampleSize(1, 20)))(
-  'given the history %s as an import, then so does each of its tiles',
-  (seed) => expect(untrueTiles(asImported(randomHistory(seed), diceOf(seed)))).toEqual([]),
+it.each(seeds(sampleSize(1, 20)))('given the history %s as an import, then so does each of those', (seed) =>
+  expect(untrueTiles(asImported(randomHistory(seed), diceOf(seed)))).toEqual([]),
 );
 
-it.each(seeds(sampleSize(1, 20)))(
-  'given the history %s with replicas, then so does each of its tiles',
-  (seed) => expect(untrueTiles(replicaHistory(seed))).toEqual([]),
+it.each(seeds(sampleSize(1, 20)))('given the history %s with replicas, then so does each of those', (seed) =>
+  expect(untrueTiles(replicaHistory(seed))).toEqual([]),
 );
 
 it.each(seeds(sampleSize(1, 20)))('given the history %s, then a fix costs what Cost shows after it', (seed) =>

@@ -1,22 +1,19 @@
 /**
- * Checks that each Risks tile's figure matches what Watch it fail simulates, and that a fix's price is the difference
+ * Checks that the worst case of each kind in All failures is what Watch it plays, and that a fix's price is the difference
  * in Cost once it is applied. Both need a whole analysis, so each runs on only some histories.
  */
 import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
 import type { DesignTable } from '../../../plan/cost/model/table.ts';
 import { stopOf } from '../../../simulation/domain/outages/freezes.ts';
 import { MINUTE, SECOND } from '../../../simulation/domain/units.ts';
-import { type CaseCell, type RisksJob, caseLossOf } from '../../../plan/risks/model/analysis.ts';
-import { riskPageOf } from '../../../plan/risks/model/page/page.ts';
-import { riskRowsOf } from '../../../plan/risks/model/page/rows.ts';
-import type { RiskTileData } from '../../../plan/risks/model/page/tiles.ts';
+import { type CaseCell, type RisksJob, caseLossOf, CASE_KINDS } from '../../../plan/risks/model/analysis.ts';
 import { fixCandidatesIn } from '../../../plan/risks/model/prices.ts';
 import { caseDowntimeText, cellLabel, verdictLabel } from '../../../plan/risks/model/text.ts';
 import type { Engine } from '../../../simulation/engine/engine.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import type { Dice } from '../../../simulation/engine/testing/dice.ts';
 import type { History } from '../../../simulation/engine/testing/random-history.ts';
-import { membersOf } from '../../../plan/components/risk-tiles/members.ts';
+import { membersOf } from '../../../plan/risks/views/marked-map/members.ts';
 import { consoleOf } from '../../../console/view-models/testing/datacenter.ts';
 import { DesignComparison } from '../../../plan/cost/worker/table.ts';
 import { appliedWorld } from '../../../plan/risks/worker/applied/answer.ts';
@@ -28,6 +25,7 @@ import { watchFailure } from '../../../plan/risks/worker/watch/tasks.ts';
 import type { ReplayRun } from '../../../simulation/what-if/replay.ts';
 import { finished } from '../../../simulation/what-if/testing/histories.ts';
 import { met, skipped } from '../counts.ts';
+import { worstCaseOf } from '../../../plan/risks/model/worst-case.ts';
 
 /** Larger datacenters have hundreds of failure pairs, so they get only single failures. */
 const MAX_HOSTS = 5;
@@ -38,7 +36,7 @@ const jobOf = ({ scenario, engine, journal }: History, singlesOnly: boolean): Ri
 });
 
 /**
- * Computes a tile's figure from a run's records, for machines available at its start. The pause of a live migration is
+ * Computes a case's figure from a run's records, for machines available at its start. The pause of a live migration is
  * not an outage.
  */
 const figureIn = (start: World, { world, outages, applications }: ReplayRun, failsAt: number): string => {
@@ -73,24 +71,19 @@ const figureIn = (start: World, { world, outages, applications }: ReplayRun, fai
   return `Manual failover: ${caseDowntimeText(minutes * MINUTE)} down${most > 0 ? ', loses work' : ''} (${most} ms)`;
 };
 
-/**
- * Returns the figure that a tile claims for its simulation; null if it claims none, as when it shows an import's
- * verdict.
- */
-const saidBy = ({ state, figure, note }: RiskTileData, cell: CaseCell): string | null => {
-  const isDown = caseLossOf(cell).down > 0;
-  const label = isDown ? cellLabel(cell) : verdictLabel(cell);
-  if (state === 'unsure') return note.endsWith(label.toLowerCase()) ? label : null;
-  if (figure !== label) return null;
-  if (isDown || cell.verdict === 'unaffected' || cell.verdict === 'losesDisks') return figure;
-  if (state === 'weak') return null;
-  // The amount of lost work is on the card.
-  return cell.failover ? `${figure}: ${note} (${cell.failover.workLostMs} ms)` : `${figure} ${note}`;
+/** Returns the figure that All failures claims for a case. */
+const saidBy = (cell: CaseCell): string => {
+  const { down, longestMs, failover } = caseLossOf(cell);
+  if (down > 0) return cellLabel(cell);
+  if (cell.verdict !== 'recovers') return verdictLabel(cell);
+  if (!failover) return `Recovers within ${caseDowntimeText(longestMs)}`;
+  const minutes = caseDowntimeText(Math.ceil(longestMs / MINUTE) * MINUTE);
+  return `Manual failover: ${minutes} down${failover.workLostMs > 0 ? ', loses work' : ''} (${failover.workLostMs} ms)`;
 };
 
 const LOST_WORK = /(?:, loses work)? \((\d+) ms\)$/;
 
-/** For a disaster, a tile gives the loss just before the next copy, which is at least that of any play (R-2112). */
+/** For a disaster, a case gives the loss just before the next copy, which is at least that of any play (R-2112). */
 const isWorstOf = (said: string, played: string): boolean =>
   said.replace(LOST_WORK, '') === played.replace(LOST_WORK, '') &&
   Number(LOST_WORK.exec(said)?.[1]) >= Number(LOST_WORK.exec(played)?.[1]);
@@ -99,28 +92,27 @@ export const untrueTiles = (history: History): string[] => {
   const job = jobOf(history, false);
   const analysis = analyze(job);
   const start = openForCases(job.saved).testbed.world;
-  const rows = riskRowsOf(analysis, membersOf(consoleOf(history.engine).state()));
-  const tiles = rows.flatMap((row) => riskPageOf(analysis, rows, row).tiles);
-  return tiles.flatMap((tile) => {
-    if (tile.place === null) return [];
-    const [failure, cell] = [analysis.cases[tile.place], analysis.cells[tile.place]!];
-    const said = saidBy(tile, cell);
-    if (said === null) return skipped('the tile tells no play');
+  const places = membersOf(consoleOf(history.engine).state()).flatMap((members) =>
+    CASE_KINDS.flatMap((kind) => worstCaseOf(analysis, members, kind) ?? []),
+  );
+  return [...new Set(places)].flatMap((place) => {
+    const [failure, cell] = [analysis.cases[place], analysis.cells[place]!];
+    if (cell.isCalculated) return skipped('the case was not played');
+    const said = saidBy(cell);
     met('tile');
     const watched = (steps: typeof cell.steps) => {
       const { answer, replays } = finished(watchFailure({ job, failure, cell: { ...cell, steps } }));
       return figureIn(start, finished(replays.left.run(answer.until)), cell.failsAt);
     };
     const played = watched(cell.steps);
-    // A tile omits machines that go down even without the failure, as when a LUN fills up.
+    // A case omits machines that go down even without the failure, as when a LUN fills up.
     const isTrue =
-      [played, `${played} on Hyper-V`].includes(said) ||
+      played === said ||
       (cell.recovery !== undefined && isWorstOf(said, played)) ||
-      (tile.state === 'unsure' && played.startsWith(said)) ||
       watched(cell.steps.filter(({ at }) => at < cell.failsAt)) !== 'No outage';
     return isTrue
       ? []
-      : `tile: "${tile.title}" says ${said}, and the loss of ${failure.subject} plays ${played}`;
+      : `tile: All failures says ${said}, and the loss of ${failure.subject} plays ${played}`;
   });
 };
 

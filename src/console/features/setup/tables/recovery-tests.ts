@@ -9,7 +9,7 @@ import {
   type RecoveryTest,
 } from '../../../../simulation/domain/backup/tests.ts';
 import { cleanLine, LINE_PATTERN, LINE_RULE } from '../../../../simulation/domain/names.ts';
-import type { FailureKind } from '../../../../simulation/domain/runbook/runbook.ts';
+import type { RunbookFailure } from '../../../../simulation/domain/failures/runbook.ts';
 import { serviceRowsOf } from '../../../../simulation/domain/setup/service-rows.ts';
 import { GB, gigabytes, minutes, minutesText } from '../draft/amounts.ts';
 import { answerField, choiceField, numberField, type Choices } from '../draft/fields.ts';
@@ -143,7 +143,7 @@ const store: Column<TestRow> = {
     optionalChoice(test.store, byName(storesOf(scenario)), (it) => setOrClear(test, 'store', it)),
 };
 
-const FAILURES: Choices<FailureKind> = [
+const FAILURES: Choices<RunbookFailure> = [
   ['host', 'Host'],
   ['array', 'Storage'],
   ['site', 'Site'],

@@ -30,6 +30,7 @@ import { nameColumn, removeNamed, takeName } from '../draft/names.ts';
 import type { Column, CellRefusal, Table } from '../draft/table.ts';
 import { confirm, type Workspace } from '../draft/workspace.ts';
 import { DEPENDENCY_COLUMNS } from './dependencies.ts';
+import { type OwnTargetName, OWN_TARGET_LABELS } from '../../../../simulation/domain/targets/own-targets.ts';
 
 const machineNames = ({ scenario: { vms, guestClusters = [], equipment = [] } }: Workspace): string[] =>
   [...vms, ...guestClusters, ...equipment].map(({ name }) => name);
@@ -129,24 +130,20 @@ const cost: Column<ScenarioService> = {
 
 const TARGET = minutes(0, SERVICE_LIMITS.targetMinutes, 'h');
 
-const target = (
-  id: 'downtimeMinutes' | 'lostWorkMinutes',
-  title: string,
-  headings: string,
-): Column<ScenarioService> => ({
+const target = (id: OwnTargetName, headings: string): Column<ScenarioService> => ({
   id,
-  title,
+  title: OWN_TARGET_LABELS[id],
   headings,
-  hint: 'Such as 15 min, 4 h or 2 days.',
+  hint: `Such as 15 min, 4 h or 2 days. Empty: ${id === 'disasterMinutes' ? 'as its other downtime' : 'as for the datacenter'}.`,
   kind: 'number',
   width: 80,
   amount: TARGET,
   field: (service) => {
     const { write } = numberField(undefined, TARGET, (value) => void (service[id] = value));
     return marked(service, id, {
-      text: service[id] === undefined ? 'Any' : minutesText(service[id]),
+      text: service[id] === undefined ? 'Default' : minutesText(service[id]),
       write: (text, style) => {
-        if (!/^(any|all|)$/i.test(text)) return write!(text, style);
+        if (!/^(default|any|all|)$/i.test(text)) return write!(text, style);
         delete service[id];
         return undefined;
       },
@@ -155,6 +152,7 @@ const target = (
 });
 
 const RARE: Column<ScenarioService>[] = [
+  { ...target('disasterMinutes', 'disaster(rto|downtime)|dr(rto|target)'), isRare: true },
   ...DEPENDENCY_COLUMNS,
   numberColumn<ScenarioService>('workLostPercent', count(0, 100), {
     title: 'Work stopped, %',
@@ -211,8 +209,8 @@ const COLUMNS = [
   needs,
   people,
   cost,
-  target('downtimeMinutes', 'Downtime allowed', 'rto|(max|maximum|target)?downtime(target)?|target'),
-  target('lostWorkMinutes', 'Lost work allowed', 'rpo|(max|maximum)?(lostwork|dataloss)'),
+  target('downtimeMinutes', 'rto|(max|maximum|target)?downtime(target)?|target'),
+  target('lostWorkMinutes', 'rpo|(max|maximum)?(lostwork|dataloss)'),
   ...RARE,
 ];
 

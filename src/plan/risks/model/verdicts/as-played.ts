@@ -4,7 +4,7 @@
  */
 import { formatCount, formatQuantity } from '../../../../lib/format/format.ts';
 import { listed } from '../../../../simulation/domain/text/listed.ts';
-import { staysDown, type DownReason } from '../analysis.ts';
+import { staysDown } from '../analysis.ts';
 import type { InventoryGap, VerdictScope } from '../gaps.ts';
 import { assumed } from '../gaps.ts';
 import { machinesCount, memorySize } from '../text.ts';
@@ -17,6 +17,7 @@ import {
   playedText,
   unexplained,
 } from './host-losses.ts';
+import type { DownReason } from '../../../../simulation/domain/failures/outcome.ts';
 
 /**
  * Says what the cluster lacks, by the reason that machines stay down. `vms`: their names, or their number out of all

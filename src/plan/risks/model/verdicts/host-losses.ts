@@ -1,10 +1,11 @@
 /** The simulated host losses of a cluster, and those whose outcome the imported files do not already explain. */
 import { formatCount, formatQuantity } from '../../../../lib/format/format.ts';
 import type { ImportEvidence } from '../../../../simulation/domain/import/evidence.ts';
-import { playedOf, type DownReason } from '../analysis.ts';
+import { playedOf } from '../analysis.ts';
 import type { VerdictScope } from '../gaps.ts';
 import { lastNodeOf } from '../origins.ts';
 import { anyOf } from '../text.ts';
+import type { DownReason } from '../../../../simulation/domain/failures/outcome.ts';
 
 /** The evidence that can tie machines to one host, or keep them off some hosts. */
 export const PINS = [

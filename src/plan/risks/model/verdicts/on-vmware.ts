@@ -25,6 +25,7 @@ import {
 import { capacityStatementOf, hostCases, lastNodeLost, unexplained } from './host-losses.ts';
 import { apartText, playedStatementOf, oversizedText } from './as-played.ts';
 import { asShown, verdictWarningsOf } from './as-shown.ts';
+import { MINUTE } from '../../../../simulation/domain/units.ts';
 
 const OVERCOMMITS: InventoryGap = {
   lacks:
@@ -156,3 +157,6 @@ export const verdictOnVmware = (asOnHyperV: VerdictScope, today: ImportEvidence)
     ifAssumed: played?.survives && !isTooOptimistic(scope) && gapsOfHa(scope).length === 0 ? played.text : '',
   };
 };
+
+/** Our assumption for a restart by VMware HA where no machine restarts on Hyper-V: about as long as those take. */
+export const HA_RESTART_MS = 6 * MINUTE;

@@ -3,28 +3,21 @@ import { readFileSync } from 'node:fs';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { CHANGE_KINDS, CHANGES, type Change } from '../../../../simulation/domain/replay/changes.ts';
 import type { Scenario } from '../../../../simulation/domain/scenario.ts';
-import type { Analysis } from '../../model/analysis.ts';
 import { createEngine } from '../../../../simulation/engine/engine.ts';
 import { randomScenario } from '../../../../simulation/engine/testing/random-scenario.ts';
-import { kill } from '../../../../simulation/engine/testing/run.ts';
-import { savedAtStart } from '../../worker/job.ts';
 import { singleCases } from '../../worker/single-cases.ts';
-import { analyze } from '../../worker/testing/analyze.ts';
 import type { DatacenterStore } from '../../../../console/store/datacenter-store.ts';
 import { fixedStoreOf } from '../../../../console/store/snapshot.ts';
 import { scenarioIn } from '../../../../testing/random-runs/case-file.ts';
 import { consoleOf } from '../../../../console/view-models/testing/datacenter.ts';
 import { sampleSize } from '../../../../testing/sample-size.ts';
-import {
-  riskMarksOf,
-  partsOfCase,
-  caseIndexOfPart,
-  type RiskMarks,
-  type PlanPart,
-} from '../../../components/risk-marks/marks.ts';
-import { membersOf } from '../../../components/risk-tiles/members.ts';
+import { type RiskMarks, marksOf } from './marks.ts';
+import { membersOf } from './members.ts';
 import { pageOf, withPanes } from '../../../../console/features/map/testing/drawn.tsx';
 import { MarkedMap } from './marked-map.tsx';
+import { partsOfCase, caseIndexOfPart, type PlanPart } from '../../model/parts.ts';
+import { tableOf } from '../../worker/table/testing/tables.ts';
+import type { ImportFindings } from '../../model/analysis.ts';
 
 afterEach(cleanup);
 withPanes();
@@ -123,42 +116,19 @@ it('given a picture to choose from, then it is one tab stop, which begins at the
   expect(onChoose).toHaveBeenCalledWith({ kind: 'controller', name: 'MD3000i', which: 'B' });
 });
 
-it('given a host that is already down, then it says so, and the repair is drawn in it alone', () => {
-  const lab = consoleOf(createEngine(sample('reference')));
-  kill(lab.engine, 'HVNODE02');
-  lab.after(600_000);
-  const store = fixedStoreOf(lab.state());
-  // What happens after the analysis does not reach its picture.
-  kill(lab.engine, 'HVNODE03');
-  lab.state();
-  const page = drawn(
-    {
-      broken: [{ name: 'HVNODE02', state: 'down', isFault: true }],
-      fix: { repairs: true, changes: [] },
-    },
-    { store },
-  );
-  screen.getByRole('img', { name: /^HVNODE02, already down/ });
-  expect(titlesOf(page, '[data-state=failed] > button')).toEqual(['HVNODE02, already down, 0 machines']);
-  expect(titlesOf(page, '[data-fixed]')).toEqual([
-    'HVNODE02, already down, 0 machines',
-    '+ Repair of HVNODE02, added by the fix',
-  ]);
-});
-
 const NO_FINDINGS = { idle: [], renamed: [], isChanged: false, changedClusters: [] };
 
-describe('the marks of an analysis', () => {
+describe('the marks of the table', () => {
   const scenario = sample('two-node');
-  const analysis = analyze({ saved: savedAtStart(scenario), singlesOnly: true });
   const store = storeOf(scenario);
+  const table = tableOf(scenario, true);
+  const marksWith = (findings: ImportFindings) =>
+    marksOf({ ...table, imported: { verdict: [], questions: [], findings } }, table.columns.patching!.worst!);
 
-  it('given one site with one array, then both are weak, no host is, and the array takes all machines down', () => {
+  it('given one site with one array, then no host is weak, and an outage of the array takes all machines down', () => {
     const [{ name }] = scenario.arrays;
-    const page = drawn(riskMarksOf(analysis, caseIndexOfPart(analysis, { kind: 'array', name })), { store });
-    expect(titlesOf(page, 'button[data-weak]')).toEqual(
-      expect.arrayContaining(['Site, Up, weak point, Only one', `${name}, OK, weak point, Only one`]),
-    );
+    const page = drawn(marksOf(table, { failure: 'storage', subject: name }), { store });
+    expect(titlesOf(page, 'button[data-failing]')).toEqual([`${name}, OK`]);
     expect(page.querySelector('.map-node-head[data-weak]')).toBeNull();
     expect(page.querySelectorAll('[data-fate=down]')).toHaveLength(scenario.vms.length);
   });
@@ -167,7 +137,7 @@ describe('the marks of an analysis', () => {
     'given an import of %s, then its made-up witness is not drawn',
     (topic) => {
       const imported = { ...NO_FINDINGS, assumptions: [], evidence: [{ topic, cluster: 'HVCLUSTER01' }] };
-      const marks = riskMarksOf({ ...analysis, weakPoints: [], imported });
+      const marks = marksWith(imported);
       for (const one of [REFERENCE, storeOf(sample('two-sites'))]) {
         expect(drawn({}, { store: one }).textContent).toMatch(/witness/i);
         expect(drawn(marks, { store: one }).textContent).not.toMatch(/witness/i);
@@ -176,7 +146,7 @@ describe('the marks of an analysis', () => {
   );
 
   it('given an import, then what is assumed and not answered is unknown, and missing machines are counted', () => {
-    const imported: Analysis['imported'] = {
+    const imported: ImportFindings = {
       assumptions: [
         { topic: 'site' },
         { topic: 'paths', answered: true },
@@ -186,7 +156,7 @@ describe('the marks of an analysis', () => {
       evidence: [],
       ...NO_FINDINGS,
     };
-    const page = drawn(riskMarksOf({ ...analysis, weakPoints: [], imported }), { store });
+    const page = drawn(marksWith(imported), { store });
     expect(titlesOf(page, 'button[data-unknown]')).toEqual(['Site, Up, One site, assumed']);
     expect(page.textContent).toContain('44 running machines are not in the file');
   });

@@ -1,6 +1,6 @@
 /**
- * The Map of one cluster with the marks of Risks. It reads the enclosing store, which holds the datacenter as it was
- * analyzed.
+ * The Map of one cluster with the marks of Risks. It reads the enclosing store, which holds the datacenter on which
+ * the failures are played.
  */
 import { useMemo, type MouseEvent } from 'react';
 import { formatQuantity } from '../../../../lib/format/format.ts';
@@ -8,7 +8,7 @@ import { sumOf } from '../../../../lib/format/numbers.ts';
 import { useDatacenter } from '../../../../console/store/hooks.tsx';
 import { StatusBadge } from '../../../../console/ui/controls/status-badge.tsx';
 import { useMedia } from '../../../../console/ui/layout/use-media.ts';
-import type { MarkedMapProps } from '../../../components/risk-marks/marks.ts';
+import type { MarkedMapProps } from './marks.ts';
 import { hostBoxesIn, pictureLayoutOf } from '../../../../console/view-models/layout/layout.ts';
 import { FULL, SMALL, type Measures } from '../../../../console/view-models/layout/structure.ts';
 import { shortName } from '../../../../console/view-models/picture/short-names.ts';
@@ -20,6 +20,8 @@ import { useRoving } from '../../../../console/features/map/use-roving.ts';
 import { markedScene } from './marked-scene.ts';
 import { drawMarked, isChoosable, MarkedContext, markWidthOf } from './marked-thing.tsx';
 import { markedClusterOf, type MarkedCluster } from './subject.ts';
+import { useEquipment } from '../../../../console/features/map/use-equipment.ts';
+import { useShownStores } from '../../../../console/store/selectors/storage/shown-stores.ts';
 import './marked-map.css';
 
 /** The height for the layout when the picture is below the card. The page then scrolls, and the picture can grow. */
@@ -68,6 +70,7 @@ function Marked({
   pane,
   onChoose,
 }: MarkedMapProps & { subject: MarkedCluster; pane: Pane }) {
+  const stores = [...useEquipment(), ...useShownStores(undefined, null)];
   const drawn = markedScene(subject, cluster, marks);
   const { rows, on } = drawn;
   const marked = {
@@ -82,7 +85,12 @@ function Marked({
   const ids = [...subject.named.keys()].filter((id) => isChoosable(id, marked));
   const { ref, stop, ...keys } = useRoving(ids, ids.find((id) => on(id).failing) ?? null);
   const { measure } = pane;
-  const scene = { ...drawn.scene, measure, markWidth: (id: string) => markWidthOf(id, marked, measure) };
+  const scene = {
+    ...drawn.scene,
+    stores,
+    measure,
+    markWidth: (id: string) => markWidthOf(id, marked, measure),
+  };
   const size = sizeIn(pane);
   const structure = structureOf(scene, { services: null, disks: false, isMarked: true });
   // Hosts rather shorten their names than wrap, because the pane is low.

@@ -7,11 +7,12 @@ import {
   type PicturePart,
 } from '../../../../console/view-models/picture/part-state.ts';
 import type { SwitchPart } from '../../../../console/view-models/picture/switches.ts';
-import { additionsOf, type Addition } from '../../../components/risk-marks/additions.ts';
-import { isAbout, type RiskMark, type RiskMarks } from '../../../components/risk-marks/marks.ts';
+import { additionsOf, type Addition } from './additions.ts';
+import { type RiskMark, type RiskMarks } from './marks.ts';
 import type { NodeRow } from '../../../../console/features/map/node-rows.ts';
 import { partsIn, type MapScene } from '../../../../console/features/map/scene.ts';
 import type { MarkedCluster } from './subject.ts';
+import { isAbout } from '../../model/parts.ts';
 
 export type MarksOn = (id: string) => Partial<Record<'weak' | 'unknown' | 'failing', RiskMark>>;
 /** `fixed` holds the ids of the parts that a fix adds or changes. */

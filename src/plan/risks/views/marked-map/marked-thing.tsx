@@ -3,12 +3,13 @@ import { createContext, use } from 'react';
 import { staysDown, type DownedItem } from '../../model/analysis.ts';
 import { formatCount, formatDuration, formatQuantity } from '../../../../lib/format/format.ts';
 import { Icon } from '../../../../console/ui/controls/icons.tsx';
-import { isAbout, type RiskMarks } from '../../../components/risk-marks/marks.ts';
+import { type RiskMarks } from './marks.ts';
 import type { MeasureText } from '../../../../console/view-models/layout/geometry.ts';
 import type { NodeRow } from '../../../../console/features/map/node-rows.ts';
 import { PointingContext, type ThingProps } from '../../../../console/features/map/thing.tsx';
 import type { MarkedScene } from './marked-scene.ts';
 import type { MarkedCluster } from './subject.ts';
+import { isAbout } from '../../model/parts.ts';
 
 /**
  * `machines` maps the ids of drawn virtual machines to their names. It and `down` are maps because hundreds of squares
@@ -25,7 +26,9 @@ export const MarkedContext = createContext<Marked | null>(null);
 
 /** Whether a part is a button. An unmarked cable is not, because it would only add a keyboard stop. */
 export const isChoosable = (id: string, { named, on }: Pick<Marked, 'named' | 'on'>): boolean =>
-  named.has(id) && (named.get(id)!.kind !== 'adapter' || Boolean(on(id).weak ?? on(id).failing));
+  named.has(id) &&
+  named.get(id)!.kind !== 'store' &&
+  (named.get(id)!.kind !== 'adapter' || Boolean(on(id).weak ?? on(id).failing));
 
 const Triangle = ({ note }: { note?: string | false }) => (
   <span className="map-weak">
@@ -76,13 +79,7 @@ const labelOf = ({ id, label }: ThingProps, marked: Marked): string[] => {
   const row = marked.rows.find((it) => it.id === id);
   if (part?.kind === 'controller') return [`Controller ${part.which} of ${part.name}`];
   if (!row || !part) return [label];
-  const out = marked.marks.broken?.find(({ name }) => name === row.name)?.state;
-  return [
-    row.name,
-    ...(out ? [`already ${out}`] : []),
-    formatQuantity(row.tiles.length, 'machine'),
-    ...fatesOn(row, marked),
-  ];
+  return [row.name, formatQuantity(row.tiles.length, 'machine'), ...fatesOn(row, marked)];
 };
 
 /** Whether a site or an array has no second one, which is then why it is weak. */

@@ -9,11 +9,11 @@ import { flowsBetween } from '../../../../console/view-models/picture/replica-fl
 import type { SitePart } from '../../../../console/view-models/picture/sites.ts';
 import type { ClusterFrame } from '../../../../console/view-models/picture/topology.ts';
 import type { DatacenterState, Tables } from '../../../../console/store/datacenter-store.ts';
-import type { PlanPart } from '../../../components/risk-marks/marks.ts';
-import { framesByCluster } from '../../../components/risk-tiles/members.ts';
+import { framesByCluster } from './members.ts';
 import { nodeRowsOf, type NodeRow } from '../../../../console/features/map/node-rows.ts';
 import { placesOf } from '../../../../console/features/map/places.ts';
 import type { MapFrame } from '../../../../console/features/map/scene.ts';
+import type { PlanPart } from '../../model/parts.ts';
 
 /**
  * `named` maps each Map id to the part's name in an analysis. It omits the partner's hosts, which have their own row in
@@ -75,7 +75,7 @@ const namesOf = (
   { parts }: MapFrame,
   rows: readonly NodeRow[],
   cluster: string | null,
-  { hosts, servers }: Tables,
+  { hosts, servers, stores }: Tables,
 ) => {
   const named = new Map<string, PlanPart>();
   const nameOf = (host: HostId) => hosts.get(host)!.name;
@@ -92,8 +92,10 @@ const namesOf = (
     controllers.forEach((one, i) => named.set(one.id, { kind: 'controller', name, which: CONTROLLERS[i] }));
   }
   if (parts.witness) named.set(parts.witness.id, { kind: 'witness', name: cluster ?? '' });
-  for (const { id, name } of servers.values())
-    named.set(partId(id, 'directory'), { kind: 'directory', name });
+  for (const { id, name, equipment } of servers.values())
+    if (!equipment) named.set(partId(id, 'directory'), { kind: 'directory', name });
+    else if (!equipment.outside) named.set(id, { kind: 'equipment', name });
+  for (const { id, name } of stores.values()) named.set(id, { kind: 'store', name });
   for (const { id, name } of parts.rooms)
     if (id !== PARTNER) named.set(id, { kind: 'site', name: id === ONLY_SITE ? '' : name });
   for (const { id, name } of parts.links) named.set(id, { kind: 'siteLink', name });

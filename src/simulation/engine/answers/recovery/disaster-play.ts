@@ -21,6 +21,7 @@ import {
   forcedStartsIn,
   unblockedAt,
   type Schedule,
+  decidedStepsIn,
 } from './disaster-steps.ts';
 import { lastResortsIn, repairsIn } from './moves.ts';
 import { helperOf, nextPollAt } from './plays.ts';
@@ -72,10 +73,11 @@ class Administrator {
 
   *act(): Sliced<void> {
     const [play, world] = [this.#play, this.#world];
+    const { beginsAt, repairedAt, onWaiting, decision } = this.#schedule;
+    if (this.#actedAt < repairedAt && world.now >= repairedAt) onWaiting?.(world, [...play.down]);
     this.#actedAt = world.now;
-    if (world.now < this.#schedule.beginsAt) return;
-    if (world.now >= this.#schedule.repairedAt)
-      this.#repairs = this.#repairs.filter((repair) => !play.take(repair));
+    if (world.now < beginsAt) return;
+    if (world.now >= repairedAt) this.#repairs = this.#repairs.filter((repair) => !play.take(repair));
     for (const step of firstStepsIn(world)) play.take(step);
     const attack = attackIn(world)?.attack;
     if (attack?.containedAt === null) return;
@@ -85,6 +87,8 @@ class Administrator {
       yield* this.#chooseCopies(attack === undefined);
     this.#chosenFor = [attack === undefined, queueJobsIn(world).length, allOf(world.faults).length].join();
     const isDecided = attack === undefined && world.now >= this.#decidedAt;
+    if (decision && isDecided && world.now < Math.min(repairedAt, this.#decidedAt + FAILOVER_PATIENCE_MS))
+      for (const step of decidedStepsIn(world, decision, play.down)) yield void play.take(step);
     const lastResortFor = isDecided ? lastResortsIn(world) : () => null;
     // The machines without files are most of those that are down, and looking at each at every poll would be quadratic.
     for (const vm of new Set(play.downWithFiles))

@@ -16,12 +16,16 @@ import { CopyChoice } from '../../manage/recovery/choice.ts';
 import { checkedAt } from '../../manage/recovery/waits.ts';
 import { unorderedIn } from '../../manage/recovery/replace.ts';
 import { rebuildWayOf, wayBackOf } from '../../manage/recovery/way-back.ts';
-import { hostsAtLocation, serverName } from '../../manage/replica/ends.ts';
+import { hostsAtLocation, serverName, isReplicated } from '../../manage/replica/ends.ts';
 import { failoverFrom } from '../diagnosis/site-copies.ts';
 import { forceOf } from './moves.ts';
 import { inRebuildOrder } from './rebuild-order.ts';
 import { restoreOf } from './to-copy.ts';
-import { blockingMs } from '../../../domain/runbook/runbook.ts';
+import { blockingMs } from '../../../domain/failures/runbook.ts';
+import type { World } from '../../kernel/world.ts';
+import { type FailoverDecision, copiedIn, siteFailoverOf } from './failover-decision.ts';
+import { arrayFlaws, replicaFlaws } from '../../manage/copy-loss.ts';
+import { stepToReplica } from '../../../../plan/years/worker/replicas.ts';
 
 type Machine = ReadWorld['vms'][string];
 
@@ -54,7 +58,15 @@ const decidedAt = (world: ReadWorld, active: ReadFault): SimMs => {
 };
 
 /** When an administrator may begin, fail over, and repair the faults that are no disaster. */
-export type Schedule = { beginsAt: SimMs; decidedAt: SimMs; repairedAt: SimMs };
+export type Schedule = {
+  beginsAt: SimMs;
+  decidedAt: SimMs;
+  repairedAt: SimMs;
+  /** After an everyday failure: the copies to fail over to, because the repair takes longer. */
+  decision?: FailoverDecision | null;
+  /** Is called once, just before the repairs, with the machines that wait for them. */
+  onWaiting?: ((world: World, vms: VmId[]) => void) | undefined;
+};
 
 /** Returns the schedule for a host that fails now. What its cluster does not restart waits for a failover or the repair. */
 export const hostScheduleIn = (world: ReadWorld): Schedule => {
@@ -108,6 +120,30 @@ const memoryAtReplicas = (world: ReadWorld) => {
     left.set(server, needMB <= freeMB ? freeMB - needMB : freeMB);
     return needMB <= freeMB;
   };
+};
+
+/**
+ * Returns the next steps toward the copies of machines whose data is only out of reach. A copy that lacks a disk, or the
+ * memory to run, is worse than waiting for the repair.
+ */
+export const decidedStepsIn = (
+  world: World,
+  { site, replicas }: FailoverDecision,
+  down: ReadonlySet<VmId>,
+): PlanAction[] => {
+  const fits = memoryAtReplicas(world);
+  const isWhole = copiedIn(world, site).every((array) => !arrayFlaws(world, array).missingDisks);
+  const args = isWhole && world.sites[site!]?.failover?.endedAt !== null && siteFailoverOf(world, site);
+  const waiting = new Set(replicas.filter((vm) => down.has(vm)));
+  const ofReplicas = inRebuildOrder(world, waiting).flatMap((id): PlanAction | [] => {
+    const vm = world.vms[id];
+    const step = isReplicated(vm) && !replicaFlaws(world, vm).missingDisks && stepToReplica(world, id);
+    if ((step !== 'turnOffVm' && step !== 'failOverVm') || !fits(vm)) return [];
+    return step === 'turnOffVm'
+      ? { name: step, args: { vm: id } }
+      : { name: step, args: { vm: id, point: 0 } };
+  });
+  return args ? [{ name: 'failOverSite', args }, ...ofReplicas] : ofReplicas;
 };
 
 /** A cluster that has lost its majority for weeks is forced to start, or nothing could be restored to its nodes. */

@@ -34,9 +34,10 @@ import { unavailableIn } from '../diagnosis/diagnose.ts';
 import { recoverFromDisaster } from './disaster-play.ts';
 import { neededBy, vmsOfMember } from './rebuild-order.ts';
 import { Unknowns } from './unknown.ts';
-import { Rehearsal } from './rehearsal.ts';
+import { Rehearsal, UNNOTICED_MS, type TakenOrder } from './rehearsal.ts';
 import { hostScheduleIn } from './disaster-steps.ts';
 import { stopsUsers } from '../../../domain/services/intervals.ts';
+import { decisionAfter } from './failover-decision.ts';
 
 type Machine = World['vms'][string];
 type Loss = Omit<MachineOutcome, 'vm' | 'downtimeMs'>;
@@ -185,10 +186,12 @@ function* servicesAfter(
   machines: readonly MachineOutcome[],
   failsAt: SimMs,
   unknowns: Unknowns,
+  isPlanned: boolean,
 ) {
   const losses = lossesByService(world, new Map(machines.map((it) => [it.vm, it])), unknowns.isDirectoryLost);
   const { stretches } = yield* expectedIntervals(world, failsAt, Infinity, { contention: false });
-  const downs = Map.groupBy(stretches.filter(stopsUsers), ({ service }) => service);
+  const stops = stretches.filter((it) => stopsUsers(it) && (!isPlanned || it.to - it.from > UNNOTICED_MS));
+  const downs = Map.groupBy(stops, ({ service }) => service);
   const open = machines.filter(({ unknown }) => unknown);
   const needed = open.length > 0 ? neededBy(world) : null;
   const ofDirectory = needingDirectory(world);
@@ -197,7 +200,7 @@ function* servicesAfter(
   return presentServices(world).map(({ name, machines: own, role }): ServiceOutcome => {
     const ms = sumOf(downs.get(name) ?? [], ({ from, to }) => to - from);
     const last = downs.get(name)?.at(-1);
-    const backMs = last ? last.to - failsAt : 0;
+    const backMs = last && !isPlanned ? last.to - failsAt : ms;
     // A cluster of 2008 needs the directory, too.
     const lacksDirectory = unknowns.isDirectoryLost && ms === Infinity;
     const loss = lacksDirectory ? NO_COPY_LEFT : losses.get(name)!;
@@ -276,35 +279,53 @@ const mountedIn = (world: World, since: SimEventId): Set<VmId> =>
       : [],
   );
 
+/** A machine is down until it is back for good. In planned work, it waits for its turn while it runs, so its stops are added up. */
+const downtimesIn = (play: Rehearsal, failsAt: SimMs, isPlanned: boolean): ((vm: VmId) => SimMs) => {
+  if (isPlanned) {
+    const stops = Map.groupBy(play.interruptions(), ({ vm }) => vm);
+    return (vm) => sumOf(stops.get(vm) ?? [], ({ ms }) => ms);
+  }
+  const backAt = play.lastReturns();
+  return (vm) => (backAt.get(vm) ?? failsAt) - failsAt;
+};
+
+const hostSchedule = (before: World, fault: Fault | null) =>
+  fault?.kind === 'nodePowerLoss'
+    ? { ...hostScheduleIn(before), decision: decisionAfter(before, fault) }
+    : undefined;
+
 export type DisasterOptions = {
   chance?: RandomSource | undefined;
   /** The ids of the domain controllers that the user has not named as such. */
   guessed?: ReadonlySet<string> | undefined;
   /** Reads the copy just after the disaster, before the recovery changes it. */
   onStruck?: ((struck: World) => void) | undefined;
+  /** Plays what follows an everyday failure, in place of the recovery from a disaster. */
+  recover?: ((play: Rehearsal) => Sliced<void>) | undefined;
 };
-export type PlayedDisaster = { outcome: DisasterOutcome; world: World };
+/** `orders` has every action after the fault, also those that are no step of a recovery. */
+export type PlayedDisaster = { outcome: DisasterOutcome; world: World; orders: TakenOrder[] };
 
 /**
- * Strikes with a disaster or a host's power loss at the present time of `before`, which is only read. The returned world
- * is the copy at the end of the play.
+ * Strikes with a fault at the present time of `before`, which is only read. The returned world is the copy at the end of
+ * the play. Without a fault, `recover` does planned work, of which only the stops count that users notice.
  */
 function* playDisasterInSlices(
   before: World,
-  fault: Fault,
-  { chance, guessed, onStruck }: DisasterOptions = {},
+  fault: Fault | null,
+  { chance, guessed, onStruck, recover }: DisasterOptions = {},
 ): Sliced<PlayedDisaster | Refusal> {
-  const refusal = checkFault(before, fault);
+  const refusal = fault && checkFault(before, fault);
   if (refusal) return refusal;
   const { now: failsAt } = before;
-  const play = new Rehearsal(before, new Set(unavailableIn(before)), { chance, fault });
+  const play = new Rehearsal(before, new Set(unavailableIn(before)), { chance, fault: fault ?? undefined });
   const unknowns = new Unknowns(before, play.world, fault, guessed);
-  const breakIn = fault.kind === 'ransomwareAttack' && breakInOf(play.world);
+  const breakIn = fault?.kind === 'ransomwareAttack' && breakInOf(play.world);
   onStruck?.(play.world);
-  yield* recoverFromDisaster(play, fault.kind === 'nodePowerLoss' ? hostScheduleIn(before) : undefined);
+  yield* recover?.(play) ?? recoverFromDisaster(play, hostSchedule(before, fault));
   const { world } = play;
   const { steps, at: endsAt, down } = play.outcome();
-  const backAt = play.lastReturns();
+  const downtimeOf = downtimesIn(play, failsAt, fault === null);
   const reverted = withCheckpoints(before, steps, failsAt);
   const [lost, spares] = [withoutCopyIn(world), sparesIn(world, before.nextFact)];
   const mounted = mountedIn(world, before.nextFact);
@@ -313,7 +334,7 @@ function* playDisasterInSlices(
     .map(({ id }): MachineOutcome => {
       const vm = world.vms[id];
       const loss = reverted.get(id) ?? lossIn(world, vm, failsAt);
-      const downtimeMs = down.has(id) ? null : (backAt.get(id) ?? failsAt) - failsAt;
+      const downtimeMs = (fault ? down : play.down).has(id) ? null : downtimeOf(id);
       const work = holdsData(vm) || lost.has(id) ? loss : { ...loss, lostWorkMs: 0, worstLostWorkMs: 0 };
       const unknown = unknowns.ofMachine(before.vms[id], loss);
       return {
@@ -327,7 +348,7 @@ function* playDisasterInSlices(
       };
     });
   const withoutCopy = Array.from(lost, (vm) => ({ vm, unknown: unknowns.ofMachine(before.vms[vm], NO_WAY) }));
-  const services = yield* servicesAfter(world, machines, failsAt, unknowns);
+  const services = yield* servicesAfter(world, machines, failsAt, unknowns, fault === null);
   const copies = allOf(world.disasters).findLast(({ at }) => at === failsAt)?.copies ?? [];
   const applications = applicationsAfter(world, failsAt);
   const directory = { isLost: unknowns.isDirectoryLost, unknown: unknowns.ofDirectory };
@@ -343,12 +364,12 @@ function* playDisasterInSlices(
     copies,
     ...(breakIn && { breakIn }),
   };
-  return { outcome, world };
+  return { outcome, world, orders: play.orders };
 }
 
 export const playDisasterOn = (
   world: World,
-  fault: Fault,
+  fault: Fault | null,
   options?: DisasterOptions,
 ): PlayedDisaster | Refusal => runToCompletion(playDisasterInSlices(world, fault, options));
 

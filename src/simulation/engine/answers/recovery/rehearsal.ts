@@ -19,6 +19,7 @@ import { movesEndAt } from './more-space.ts';
 import { encryptedIn, threatsOf } from '../diagnosis/copy-threat.ts';
 import { stoppedOnStoreBy } from '../diagnosis/store-threat.ts';
 import type { RandomSource } from '../../kernel/kernel.ts';
+import type { ActionName, ActionArgs } from '../../../domain/actions.ts';
 
 /**
  * A virtual machine counts as back if it stays available this long. That is longer than it takes the cluster to find any
@@ -27,7 +28,7 @@ import type { RandomSource } from '../../kernel/kernel.ts';
 export const CALM_MS = 6 * MINUTE;
 /** A play ends if nothing has come back for this long. A host may take 20 min to shut down, and 7 min to boot. */
 export const TIMEOUT_MS = 30 * MINUTE;
-const UNNOTICED_MS = 5 * SECOND;
+export const UNNOTICED_MS = 5 * SECOND;
 
 /**
  * From `at` on, only the virtual machines in `down` are unavailable. Those in `hit` were unavailable before that, and
@@ -79,15 +80,21 @@ type RehearsalOptions = {
   watch?: (changed: Changed) => void;
   chance?: RandomSource | undefined;
   /** Strikes before the play begins. */
-  fault?: Fault;
+  fault?: Fault | undefined;
 };
 
 /** A disaster changes most records. */
 const copyFor = (world: World, fault: Fault | undefined): World =>
   (fault && isDisaster(fault)) || disastersIn(world).length > 0 ? wholeCopy(world) : lazyCopy(world);
 
+export type TakenOrder = {
+  [Name in ActionName]: { at: SimMs; name: Name; args: ActionArgs[Name] };
+}[ActionName];
+
 export class Rehearsal {
   readonly world: World;
+  /** All actions that were accepted since the play began. */
+  readonly orders: TakenOrder[] = [];
   /** The unavailable virtual machines, except those that are left alone. */
   readonly down: Set<VmId>;
   /** Those of them that have not lost their files. */
@@ -143,10 +150,18 @@ export class Rehearsal {
     if (fault && allOf(world.faults).find((it) => sameFault(it.fault, fault))!.id !== active.id) return false;
     if (threatsOf(world, this.#encrypted, action).length > 0) return false;
     if (stoppedOnStoreBy(world, action).length > 0) return false;
-    if (!this.#engine.order(action.name, action.args).ok) return false;
+    if (!this.order(action.name, action.args)) return false;
     if (isStored(action))
       this.#steps.push({ ...action, at: world.now, ...(fault && { fault: copy(fault) }) });
-    this.#progressAt = world.now;
+    return true;
+  }
+
+  /** Like `take`, for any action, and without making it a step of the recovery. */
+  order<Name extends ActionName>(name: Name, args: ActionArgs[Name]): boolean {
+    const at = this.world.now;
+    if (!this.#engine.order(name, args).ok) return false;
+    this.orders.push({ at, name, args } as TakenOrder);
+    this.#progressAt = at;
     this.#note();
     return true;
   }
@@ -163,9 +178,12 @@ export class Rehearsal {
   }
 
   /** Returns which virtual machines went down, and when. A live migration is too short to count. */
-  interruptions(): { vm: VmId; at: SimMs }[] {
+  interruptions(): { vm: VmId; at: SimMs; ms: SimMs }[] {
     return [...Map.groupBy(this.#changes, ({ vm }) => vm).values()].flatMap((own) =>
-      own.filter(({ isDown, at }, i) => isDown && (own[i + 1]?.at ?? Infinity) - at > UNNOTICED_MS),
+      own.flatMap(({ vm, isDown, at }, i) => {
+        const ms = (own[i + 1]?.at ?? Infinity) - at;
+        return isDown && ms > UNNOTICED_MS ? { vm, at, ms } : [];
+      }),
     );
   }
 

@@ -28,13 +28,20 @@ export class Unknowns {
   readonly ofDirectory: MissingEntry | undefined;
 
   /** `struck` is the world just after `fault`. `guessed` has the ids of the domain controllers that are only assumed. */
-  constructor(before: ReadWorld, struck: ReadWorld, fault: Fault, guessed: ReadonlySet<string> = new Set()) {
+  constructor(
+    before: ReadWorld,
+    struck: ReadWorld,
+    fault: Fault | null,
+    guessed: ReadonlySet<string> = new Set(),
+  ) {
     this.#before = before;
-    this.#unplaced = allOf(before.stores).filter((it) => it.outside === null && burnsIn(before, it, fault));
+    this.#unplaced = allOf(before.stores).filter(
+      (it) => it.outside === null && fault && burnsIn(before, it, fault),
+    );
     this.isDirectoryLost = isDirectoryLost(struck);
     if (this.isDirectoryLost) this.ofDirectory = this.#ofLostDirectory();
     else if (restsOnGuess(struck, guessed)) this.ofDirectory = this.#ofLostDirectory() ?? 'role';
-    else if (fault.kind === 'siteDestroyed' && restsOnUnplacedServer(struck)) this.ofDirectory = 'place';
+    else if (fault?.kind === 'siteDestroyed' && restsOnUnplacedServer(struck)) this.ofDirectory = 'place';
     else if (restsOnFailedStore(struck)) this.ofDirectory = 'test';
   }
 

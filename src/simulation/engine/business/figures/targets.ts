@@ -3,12 +3,19 @@ import { TARGETS_COMMAND } from '../../../domain/business-figures/figure-command
 import type { ActionArgs } from '../../../domain/actions.ts';
 import { workingCost } from '../../../domain/business-figures/cost.ts';
 import { same } from '../../../../lib/same.ts';
-import { forEachTarget, TARGET_LABELS, type PresentTargets } from '../../../domain/targets/stored-targets.ts';
+import {
+  forEachTarget,
+  TARGET_LABELS,
+  type PresentTargets,
+  withAttackTargets,
+} from '../../../domain/targets/stored-targets.ts';
 import {
   MAX_TARGET_MINUTES,
   TARGET_NAMES,
   targetProblem,
   type Targets,
+  presetOf,
+  FIRST_TARGETS,
 } from '../../../domain/targets/targets.ts';
 import { grouped } from '../../../domain/text/ranges.ts';
 import { refuse, type CommandRule } from '../../checks/command-rule.ts';
@@ -38,10 +45,12 @@ export const targetsIn = (world: ReadWorld): PresentTargets => {
   };
 };
 
-const changed = (present: Targets | undefined, change: ActionArgs['setTargets']): Targets | undefined =>
-  TARGET_NAMES.every((name) => change[name] === undefined)
-    ? present
-    : forEachTarget((name) => (change[name] === undefined ? (present?.[name] ?? null) : change[name]));
+const changed = (present: Targets | undefined, change: ActionArgs['setTargets']): Targets | undefined => {
+  if (TARGET_NAMES.every((name) => change[name] === undefined)) return present;
+  // The five targets of a preset stand for all of it.
+  const before = presetOf(change as Partial<Targets>, FIRST_TARGETS) ? withAttackTargets(change) : present;
+  return forEachTarget((name) => (change[name] === undefined ? (before?.[name] ?? null) : change[name]));
+};
 
 const OPTIONS = ['alreadyOwned', 'keepsStorage', 'keepsPlatform'] as const;
 

@@ -22,6 +22,7 @@ import {
 } from '../../checks/command-rule.ts';
 import { clusteredAt, lifeIn, editableServices, servicesIn } from './defined.ts';
 import { SERVICE_COMMANDS } from '../../../domain/business-figures/figure-commands.ts';
+import { OWN_TARGET_NAMES } from '../../../domain/targets/own-targets.ts';
 
 type Change = Omit<ActionArgs['changeService'], 'service'>;
 
@@ -68,6 +69,13 @@ const checkService = (
     () => checkRange('users', 'The number of users', service.users, [0, SERVICE_LIMITS.users]),
     () => checkRange('workLostPercent', 'The percentage of lost work', service.workLostPercent, [0, 100]),
     () => checkRange('salesLostPercent', 'The percentage of lost sales', service.salesLostPercent, [0, 100]),
+    ...OWN_TARGET_NAMES.map(
+      (name) => () =>
+        checkRange(name, 'A target in minutes', Math.ceil(service[name] ?? 0), [
+          0,
+          SERVICE_LIMITS.targetMinutes,
+        ]),
+    ),
     ...waits.map((ms) => () => checkRange('needs', 'A time in milliseconds', ms, [0, SERVICE_LIMITS.waitMs])),
   );
 };
@@ -92,7 +100,8 @@ const changed = (world: ReadWorld, before: Service, change: Change): Service => 
   const machines = [...new Set<MemberId>(lists.flat())];
   const born = machines.reduce((first, id) => Math.min(first, lifeIn(world, id)?.from ?? first), world.now);
   const from = Math.max(began, born);
-  const input = Object.fromEntries(Object.entries(rest).filter(([, value]) => value !== undefined));
+  const input = Object.fromEntries(Object.entries(rest).filter(([, value]) => (value ?? null) !== null));
+  for (const name of OWN_TARGET_NAMES) if (rest[name] === null) delete service[name];
   const isEquipment = (id: MemberId) =>
     (world.servers as Partial<ReadWorld['servers']>)[id as ServerId]?.equipment !== undefined;
   // Added equipment replaces no machine, so it becomes a part of its own (R-2115).

@@ -1,6 +1,11 @@
 /** Plays a staged failure with the engine's recovery plan, and returns its course as actions. */
 import { refusalText } from '../../../domain/refusals.ts';
-import { isSameStrike, type Strike } from '../../../domain/runbook/strike.ts';
+import {
+  isSameStrike,
+  type Strike,
+  isEveryday,
+  type RunbookStrike,
+} from '../../../domain/failures/strike.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
 import { timedActionOf } from '../../../engine/answers/recovery/describe.ts';
 import {
@@ -11,18 +16,24 @@ import {
 import { nameIn } from '../../../engine/checks/names.ts';
 import type { World } from '../../../engine/kernel/world.ts';
 import { namedAction } from '../named-action.ts';
-import { failuresIn, scenarioFor, worldFor, type StagedFailure } from './stage.ts';
+import { scenarioFor, worldFor } from './stage.ts';
 import type { DisasterOutcome } from '../../../domain/backup/outcome.ts';
-import type { ServiceRow } from '../../../domain/runbook/judge.ts';
+import type { ServiceRow } from '../../../domain/failures/judge.ts';
 import { neededBy } from '../../../engine/answers/recovery/rebuild-order.ts';
 import { holdsData } from '../../../domain/backup/disaster.ts';
+import { failuresIn, type StagedFailure } from './cases.ts';
+import type { Schedule } from '../../../engine/answers/recovery/disaster-steps.ts';
+import { everydayRecoveryOf } from './everyday.ts';
 
 export const playStaged = (
   world: World,
-  { fault }: StagedFailure,
-  options?: DisasterOptions,
+  staged: StagedFailure,
+  { onWaiting, ...options }: DisasterOptions & Pick<Schedule, 'onWaiting'> = {},
 ): PlayedDisaster => {
-  const result = playDisasterOn(world, fault, options);
+  const recover = isEveryday(staged.strike.failure)
+    ? everydayRecoveryOf(world, staged, onWaiting)
+    : undefined;
+  const result = playDisasterOn(world, staged.fault, { ...options, recover });
   if ('outcome' in result) return result;
   throw new Error(refusalText(result).reason);
 };
@@ -49,29 +60,32 @@ export const courseOf = (setup: Scenario, strike: Strike) => {
   const world = worldFor(setup, strike.failure);
   const failure = failuresIn(world, strike.failure).find((it) => isSameStrike(it.strike, strike));
   if (!failure) throw new Error(`${strike.subject} is no longer part of the datacenter.`);
-  const { failsAt, endsAt, steps, services } = playStaged(world, failure).outcome;
+  const { outcome, orders } = playStaged(world, failure);
+  const { failsAt, endsAt, steps, services } = outcome;
+  const strikes =
+    failure.fault && ({ at: failsAt, name: 'injectFault', args: { fault: failure.fault } } as const);
   return {
     world,
     failsAt,
     // Users may need some time to reconnect after the last machine is back.
     endsAt: Math.max(
       endsAt,
-      steps.at(-1)?.at ?? 0,
+      orders.at(-1)?.at ?? 0,
       ...services.map(({ backAfterMs }) => failsAt + (backAfterMs ?? 0)),
     ),
-    strikes: { at: failsAt, name: 'injectFault', args: { fault: failure.fault } } as const,
+    orders: strikes ? [strikes, ...orders] : orders,
     steps,
   };
 };
 
 /** Returns a failure in the terms of a datacenter file. `fault` and `steps` on `scenario` give its results. */
-export const fileOf = (setup: Scenario, strike: Strike) => {
-  const { world, failsAt, endsAt, strikes, steps } = courseOf(setup, strike);
+export const fileOf = (setup: Scenario, strike: RunbookStrike) => {
+  const { world, failsAt, endsAt, orders, steps } = courseOf(setup, strike);
   return {
     scenario: scenarioFor(setup, strike.failure),
     failsAt,
     endsAt,
-    fault: namedAction(world, strikes),
+    fault: namedAction(world, orders[0]),
     steps: steps.map((step) => timedActionOf(step, nameIn(world))),
   };
 };

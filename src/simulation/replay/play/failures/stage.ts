@@ -1,15 +1,12 @@
-/** The setup of a datacenter at the instant at which a failure strikes, and the failures that can strike it. */
-import type { Fault } from '../../../domain/faults.ts';
-import { isServing } from '../../../domain/machines/vm-status.ts';
-import type { FailureKind } from '../../../domain/runbook/runbook.ts';
+/** The setup of a datacenter at the instant at which a failure strikes. */
 import type { Scenario } from '../../../domain/scenario.ts';
 import { DAY, HOUR, MINUTE, type SimMs } from '../../../domain/units.ts';
 import { createEngine } from '../../../engine/engine.ts';
 import type { World } from '../../../engine/kernel/world.ts';
 import { runTimedAction } from '../../../engine/wiring/by-name.ts';
 import { foundFaults } from '../../../domain/import/found-faults.ts';
-import type { Strike } from '../../../domain/runbook/strike.ts';
-import { withServices } from '../../../domain/runbook/rows.ts';
+import type { FailureKind } from '../../../domain/failures/strike.ts';
+import { withServices } from '../../../domain/failures/rows.ts';
 
 /** By then, a cluster has noticed the faults that an import found. */
 export const FAILS_AT: SimMs = 2 * MINUTE;
@@ -48,29 +45,3 @@ export const worldsOf = (setup: Scenario): ((failure: FailureKind) => World) => 
   return (failure) =>
     failure === 'ransomware' ? worldFor(setup, failure) : (day ??= worldFor(setup, failure));
 };
-
-export type StagedFailure = { strike: Strike; fault: Fault };
-
-const FAULTS: Record<FailureKind, (world: World) => [subject: string | null, Fault][]> = {
-  host: (world) => {
-    const used = new Set(runningIn(world).map(({ lastHost }) => lastHost));
-    return Array.from(used, (host) => [world.hosts[host].name, { kind: 'nodePowerLoss', host }]);
-  },
-  array: (world) => {
-    const shared = Object.values(world.guestClusters).flatMap(({ lun }) => lun ?? []);
-    const luns = [...runningIn(world).flatMap((vm) => vm.luns), ...shared];
-    const used = new Set(luns.map((lun) => world.luns[lun].array));
-    return Array.from(used, (array) => [world.arrays[array].name, { kind: 'arrayDestroyed', array }]);
-  },
-  site: ({ sites }) =>
-    Object.keys(sites).length === 0
-      ? [[null, { kind: 'datacenterDestroyed' }]]
-      : Object.values(sites).map(({ id, name }) => [name, { kind: 'siteDestroyed', site: id }]),
-  ransomware: () => [[null, { kind: 'ransomwareAttack' }]],
-};
-
-const runningIn = ({ vms }: World) => Object.values(vms).filter(isServing);
-
-/** Returns each host and array that has a running machine, each site, or the attack. */
-export const failuresIn = (world: World, failure: FailureKind): StagedFailure[] =>
-  FAULTS[failure](world).map(([subject, fault]) => ({ strike: { failure, subject }, fault }));

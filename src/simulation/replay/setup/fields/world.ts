@@ -33,6 +33,7 @@ export const SERVICE_FIELDS = {
   salesLostPercent: 'copied',
   costPerHour: 'copied',
   downtimeMinutes: 'copied',
+  disasterMinutes: 'copied',
   lostWorkMinutes: 'copied',
   parts: 'setting',
   machines: 'setting',

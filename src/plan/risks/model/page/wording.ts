@@ -1,7 +1,0 @@
-import { formatCount } from '../../../../lib/format/format.ts';
-
-const SMALL = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
-
-export const spelled = (count: number): string => SMALL.at(count) ?? formatCount(count);
-
-export const capitalizeFirst = (words: string): string => words[0].toUpperCase() + words.slice(1);

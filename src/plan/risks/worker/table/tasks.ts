@@ -1,0 +1,17 @@
+/** What the table of Risks calculates in a worker. */
+import type { RiskTable, TableJob } from '../../model/table/table.ts';
+import { StagedSetup } from './staged-setup.ts';
+import { riskTableOf } from './table.ts';
+import type { SideFrame } from '../../../../simulation/protocol/what-if.ts';
+import { stillFrameOf } from '../../../../simulation/what-if/side-frames.ts';
+import { fileOf } from '../../../../simulation/replay/play/failures/course.ts';
+
+/** The datacenter on which the failures are played comes first, as a frame for its picture. */
+function* playTable(job: TableJob): Generator<RiskTable | SideFrame | undefined, RiskTable> {
+  const staged = new StagedSetup(job.setup);
+  yield stillFrameOf(staged.day.world);
+  return yield* riskTableOf(job, staged);
+}
+
+export const tableTasks = { playTable, fileOf };
+export type TableTasks = typeof tableTasks;

@@ -1,0 +1,196 @@
+/** The changes that add or adjust backups, replicas and spares. */
+import { holdsData } from '../../domain/backup/disaster.ts';
+import {
+  conflictOf,
+  keepDaysOf,
+  storesOf,
+  type ScenarioStore,
+  CLOUD_STORE,
+  DEFAULT_STORE,
+} from '../../domain/backup/stores.ts';
+import { moneyOf } from '../../domain/business-figures/figures.ts';
+import type { Scenario, ScenarioHost } from '../../domain/scenario.ts';
+import { listed, counted } from '../../domain/text/listed.ts';
+import { freeName } from '../../domain/setup/free-name.ts';
+import { can } from '../../domain/versions/versions.ts';
+import { withServices } from '../../domain/failures/rows.ts';
+import type { ProtectionKind } from '../../domain/replay/changes.ts';
+import { DEFAULT_RECOVERY_MINUTES } from '../../domain/backup/equipment.ts';
+import { replicateToHost } from './replica-site.ts';
+import { MAX_RECOVERY_POINTS } from '../../domain/replica/replica.ts';
+import { mapValues } from '../../domain/actions/field.ts';
+
+const LOG_MINUTES = 15;
+/** With this many weekly points, a store reaches back a month without keeping every point. */
+const WEEKS_KEPT = 5;
+
+/** Changes each store for which `change` has settings that go with its others, and returns their names. */
+const changeStores = (
+  draft: Scenario,
+  change: (store: ScenarioStore) => Partial<ScenarioStore> | false,
+): string =>
+  listed(
+    storesOf(draft).flatMap((store) => {
+      const settings = change(store);
+      if (!settings || conflictOf({ ...store, ...settings })) return [];
+      return Object.assign(store, settings).name;
+    }),
+  );
+
+/** These cost nothing. Each returns its title, which is empty if it does not apply. */
+const SETTINGS = {
+  keepLonger: (draft: Scenario) => {
+    const { breakInDays } = moneyOf(draft.money);
+    const keepWeekly = Math.max(WEEKS_KEPT, Math.ceil(breakInDays / 7) + 2);
+    // Ransomware deletes all points of an online store, however old.
+    const isShort = (store: ScenarioStore) =>
+      (store.protection ?? 'online') !== 'online' &&
+      keepDaysOf(store) <= breakInDays + (store.everyHours ?? 24) / 24 &&
+      (store.keepWeekly ?? 0) < keepWeekly;
+    const names = changeStores(draft, (store) => isShort(store) && { keepWeekly });
+    return names && `keeping ${keepWeekly} weekly points in ${names}`;
+  },
+  logs: (draft: Scenario) => {
+    const databases = draft.vms.flatMap((vm) => (vm.app === 'sql-server' && holdsData(vm) ? vm.name : []));
+    const logged = new Set<string>();
+    const names = changeStores(draft, ({ logs, machines: covered, everyHours = 24 }) => {
+      const machines = databases.filter((it) => covered?.includes(it) ?? true);
+      if (logs || machines.length === 0 || everyHours * 60 <= LOG_MINUTES) return false;
+      for (const it of machines) logged.add(it);
+      return { logs: { everyMinutes: LOG_MINUTES, machines } };
+    });
+    return names && `log backups of ${listed([...logged])} in ${names}`;
+  },
+  // Over the line to a store outside, machines would be too slow to work with.
+  runMachines: (draft: Scenario) => {
+    const names = changeStores(draft, (it) => !it.runsMachines && !it.outside && { runsMachines: 'onHosts' });
+    return names && `letting ${names} run machines from backups`;
+  },
+};
+
+export const ROTATED_DISKS = 7;
+const SPARE_MINUTES = 180;
+/** As Azure Site Recovery by default. */
+const PROVIDER = { everyHours: 0.25, keepDays: 1, runsMachines: 'atProvider' } as const;
+
+const mainSiteOf = ({ hosts, vms }: Scenario): string | undefined => {
+  const siteOf = new Map(hosts.map(({ name, site }) => [name, site]));
+  return [...Map.groupBy(vms, ({ on }) => siteOf.get(on))]
+    .sort(([, a], [, b]) => b.length - a.length)
+    .at(0)?.[0];
+};
+
+const otherSiteOf = (setup: Scenario): string | undefined =>
+  setup.sites?.find(({ name }) => name !== mainSiteOf(setup))?.name;
+
+const addStore = (draft: Scenario, { name, ...store }: ScenarioStore): void => {
+  const stores = storesOf(draft);
+  draft.backupStores = [...stores, { name: freeName(name, stores), ...store }];
+};
+
+/** Returns the hosts outside any cluster that could receive replicas, those in another site first. */
+const singleHostsOf = (setup: Scenario): ScenarioHost[] => {
+  const nodes = new Set(setup.clusters.flatMap((it) => it.nodes));
+  const main = mainSiteOf(setup);
+  const rankOf = ({ site, replicaServer }: ScenarioHost) =>
+    2 * Number(site !== main) + Number(Boolean(replicaServer));
+  return setup.hosts
+    .filter(
+      (it) =>
+        !nodes.has(it.name) && !it.esx && !it.bare && !it.lacks && it.power === 'on' && can(it.os, 'replica'),
+    )
+    .sort((a, b) => rankOf(b) - rankOf(a) || b.ramMB - a.ramMB);
+};
+
+/** The directory, then the machines of the services in their order, then the others. */
+const machinesByNeed = (setup: Scenario): string[] => [
+  ...new Set([
+    ...withServices(setup)
+      .services!.toSorted((a, b) => Number(!a.role) - Number(!b.role))
+      .flatMap(({ vms }) => vms),
+    ...setup.vms.flatMap(({ name, state }) => (state === 'running' ? name : [])),
+  ]),
+];
+
+/** What a change did. `spares` counts them, and `room` is what a host needed for its replicas, with its earlier edition. */
+export type Protection = {
+  title: string;
+  spares?: number;
+  room?: { host: ScenarioHost; memoryMB: number; diskMB: number };
+};
+
+const setting =
+  (kind: keyof typeof SETTINGS) =>
+  (draft: Scenario): Protection | null => {
+    const title = SETTINGS[kind](draft);
+    return title ? { title } : null;
+  };
+
+/** Each changes the draft, or returns null if it does not apply. */
+export const PROTECTIONS: Record<ProtectionKind, (draft: Scenario) => Protection | null> = {
+  keepLonger: setting('keepLonger'),
+  logs: setting('logs'),
+  runMachines: setting('runMachines'),
+  cloud: (draft) => {
+    addStore(draft, { name: 'Immutable cloud', outside: true, ...CLOUD_STORE });
+    return { title: 'an immutable cloud backup' };
+  },
+  immutableServer: (draft) => {
+    const site = otherSiteOf(draft) ?? mainSiteOf(draft);
+    addStore(draft, {
+      name: 'Immutable server',
+      protection: 'immutable',
+      keepDays: CLOUD_STORE.keepDays,
+      runsMachines: 'onHosts',
+      logs: storesOf(draft).find(({ logs }) => logs)?.logs,
+      ...(site ? { site } : { outside: false }),
+    });
+    return { title: `an immutable server${site ? ` in ${site}` : ''} that runs machines` };
+  },
+  provider: (draft) => {
+    addStore(draft, { name: 'Provider', outside: true, ...PROVIDER });
+    return { title: 'a provider that runs the machines' };
+  },
+  spares: ({ equipment = [] }) => {
+    const slow = equipment.filter(
+      ({ outside, recoveryMinutes = DEFAULT_RECOVERY_MINUTES }) =>
+        !outside && recoveryMinutes > SPARE_MINUTES,
+    );
+    for (const it of slow) it.recoveryMinutes = SPARE_MINUTES;
+    const names = listed(slow.map(({ name }) => name));
+    return names ? { title: `a spare for ${names}, kept off site`, spares: slow.length } : null;
+  },
+  rotatedDisks: (draft) => {
+    addStore(draft, { name: 'Rotated disks', outside: true, protection: 'offline', keepDays: ROTATED_DISKS });
+    return { title: 'rotated disks, kept off site' };
+  },
+  secondNas: (draft) => {
+    const site = otherSiteOf(draft);
+    if (!site) return null;
+    addStore(draft, { name: 'Remote NAS', site, keepDays: DEFAULT_STORE.keepDays });
+    return { title: `a NAS in ${site}` };
+  },
+  replicas: (draft) => {
+    const host = singleHostsOf(draft).at(0);
+    const added = host && replicateToHost(draft, host, machinesByNeed(draft));
+    if (!added) return null;
+    const room = { host: { ...host }, memoryMB: added.memoryMB, diskMB: added.diskMB };
+    host.edition = 'Datacenter';
+    return { title: `room for ${counted(added.vms.length, 'replica')} on ${host.name}`, room };
+  },
+  leaveDomain: (draft) => {
+    const replicasOn = ({ name }: ScenarioHost) =>
+      draft.vms.flatMap(({ replica }) => (replica?.to === name ? replica : []));
+    const host = singleHostsOf(draft).find((it) => it.inDomain !== false && replicasOn(it).length > 0);
+    if (!host) return null;
+    host.inDomain = false;
+    for (const replica of replicasOn(host)) replica.recoveryPoints = MAX_RECOVERY_POINTS;
+    return { title: `${host.name} outside the domain, with ${MAX_RECOVERY_POINTS} recovery points` };
+  },
+};
+
+export const PROTECTION_EDITS = mapValues(
+  PROTECTIONS,
+  (protect) => (draft: Scenario) =>
+    protect(draft) ? undefined : 'This datacenter has nothing to apply it to.',
+);

@@ -8,7 +8,7 @@ import { CostView } from './views/cost-view.tsx';
 import type { OpenDesign } from './views/use-design-action.ts';
 import type { PlayAverages } from './views/with-averages.tsx';
 import { YearsAhead } from '../years/views/years-ahead.tsx';
-import { jobOfDesign, planCost, playDesigns } from './worker/client.ts';
+import { planCost, playDesigns, jobOfDesign } from './worker/client.ts';
 import { playYears } from '../years/worker/client.ts';
 import { lazyComponent } from '../../console/ui/loading/lazy.tsx';
 import { DialogPart } from '../../console/ui/loading/part.tsx';

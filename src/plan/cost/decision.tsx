@@ -1,7 +1,7 @@
 /** Connects the decision paper to the workers that build and simulate its designs. */
 import { useDesigns } from './views/use-designs.ts';
 import { Paper } from './views/paper/paper.tsx';
-import { jobOfDesign, playDesigns } from './worker/client.ts';
+import { playDesigns, jobOfDesign } from './worker/client.ts';
 import type { LazyFiles } from '../../console/datacenters/lazy-files.ts';
 import { answeringToolsOf } from '../inventory-facts/answering-tools.ts';
 

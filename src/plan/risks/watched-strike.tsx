@@ -1,4 +1,5 @@
 /** Plays a case of the table with its recovery on the Map, on a copy of the setup. */
+import type { ReactNode } from 'react';
 import { WatchedMap } from '../../console/features/map/watched-map.tsx';
 import { useWhatIf } from '../../console/store/compare/use-what-if.ts';
 import { Part } from '../../console/ui/loading/part.tsx';
@@ -8,8 +9,14 @@ import type { WatchedStrikeProps } from './views/risks-view.tsx';
 import { strikeTitle } from '../../simulation/domain/failures/strike.ts';
 import { playHeadlineOf } from './model/table/headline.ts';
 
-export function WatchedStrike({ table, setup, strike, from, onClose }: WatchedStrikeProps) {
-  const [title, { headline }] = [strikeTitle(strike), playHeadlineOf(table, strike)];
+export function WatchedCase({
+  setup,
+  strike,
+  from,
+  result,
+  onClose,
+}: Omit<WatchedStrikeProps, 'table'> & { result: ReactNode }) {
+  const title = strikeTitle(strike);
   const state = useWhatIf(startWatching, title, async (whatIf, onProgress) =>
     openFailure(whatIf, await whatIf.ask('watch', { setup, strike }, onProgress)),
   );
@@ -18,5 +25,11 @@ export function WatchedStrike({ table, setup, strike, from, onClose }: WatchedSt
       <WatchedMap cluster={null} />
     </Part>
   );
-  return <PlayedFailure {...{ title, state, map, from, onClose }} result={<strong>{headline}</strong>} />;
+  return <PlayedFailure {...{ title, state, map, from, result, onClose }} />;
+}
+
+export function WatchedStrike({ table, ...watched }: WatchedStrikeProps) {
+  return (
+    <WatchedCase {...watched} result={<strong>{playHeadlineOf(table, watched.strike).headline}</strong>} />
+  );
 }

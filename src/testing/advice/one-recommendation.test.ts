@@ -181,7 +181,7 @@ it('given any bill, then its printed amounts add up to the dollar', () => {
 });
 
 it('given an outage of all machines, then its cost follows from the printed time and a whole percentage', () => {
-  const { switch: short, site } = table.designs[0].outcomes;
+  const { host: short, site } = table.designs[0].outcomes;
   // The printed 10.1 days from a Tuesday have eight working days of nine hours, and 2.4 h of the next.
   const percent = (100 * (site!.workingHours - 74.4)) / 168;
   expect(short!.workingHours).toBeCloseTo(3.8);

@@ -2,20 +2,17 @@
 
 import { formatQuantity } from '../../../lib/format/format.ts';
 import type { SimMs } from '../../../simulation/domain/units.ts';
-import { type FailureKind, type FailureOutcome, NO_WAY_BACK } from './table.ts';
+import { type FailureOutcome, NO_WAY_BACK } from './table.ts';
 import { roundedTimeText } from '../../../simulation/domain/targets/time-text.ts';
+import { phraseOf } from '../../risks/model/table/text.ts';
 
 /** `None`, `7 min`, `~9 h`, `No way back` or `Unknown`. In a sentence, pass `about ` to replace the "~". */
-export const outcomeTimeText = (
-  { downtimeMs, assumed, lacksStore, isTooLong }: FailureOutcome & { isTooLong?: boolean },
-  about = '~',
-): string => {
-  // The wait for new hardware misses the target with any backup.
-  if (lacksStore && isTooLong)
-    return `${about === '~' ? 'Over' : 'over'} ${roundedTimeText(lacksStore.replaceMs)}`;
+export const outcomeTimeText = ({ downtimeMs, assumed, waitsFor }: FailureOutcome, about = '~'): string => {
   if (downtimeMs === null) return 'Unknown';
   if (downtimeMs === NO_WAY_BACK) return 'No way back';
-  return downtimeMs === 0 ? 'None' : (assumed.length > 0 ? about : '') + roundedTimeText(downtimeMs);
+  return downtimeMs === 0
+    ? 'None'
+    : (assumed.length > 0 || waitsFor === 'equipment' ? about : '') + roundedTimeText(downtimeMs);
 };
 
 /** Completes "loses …": `24 h` or `all data`. */
@@ -50,10 +47,9 @@ export const noteText = (outcome: FailureOutcome & { service?: string }): string
     .join(', ') || null;
 
 /** As the subject or object of a sentence. */
-export const FAILURE_PHRASES: Record<FailureKind, string> = {
-  host: 'a host failure',
-  switch: 'a switch failure',
-  storage: 'a storage failure',
-  site: 'losing the site',
-  patching: 'patching',
-};
+export const failureText = ({ kind, shown }: Pick<FailureOutcome, 'kind' | 'shown'>): string =>
+  phraseOf(shown?.strike ?? { failure: kind });
+
+/** Completes "for …". */
+export const overloadTimeText = ({ overload }: FailureOutcome): string =>
+  `about ${roundedTimeText(overload!.ms)}`;

@@ -1,107 +1,116 @@
-/** Judges the outcome of a failure against the targets. */
-
-import { NO_WAY_BACK } from './table.ts';
-import { MINUTE, type SimMs } from '../../../simulation/domain/units.ts';
-import { FAILURES, type FailureOutcome, type FailureOutcomes, targetRowOf } from './table.ts';
-import { type TargetRow, TARGET_ROWS, type Targets } from '../../../simulation/domain/targets/targets.ts';
+/** Puts the verdicts of the one judge into the terms of Cost. */
+import { cellOf, allowedFor, type ServiceHarm } from '../../../simulation/domain/failures/judge.ts';
+import { FAILURES, NO_WAY_BACK, targetRowOf, type FailureOutcome, type FailureOutcomes } from './table.ts';
 import {
-  hasOwnTargets,
-  targetFor,
   type AppliedTarget,
+  type OwnTargets,
+  targetFor,
+  hasOwnTargets,
 } from '../../../simulation/domain/targets/own-targets.ts';
+import type { SimMs } from '../../../simulation/domain/units.ts';
+import { type Targets, type TargetRow, TARGET_ROWS } from '../../../simulation/domain/targets/targets.ts';
 import { targetText } from '../../../simulation/domain/targets/time-text.ts';
 
-/** `unknown` counts as missed. Without targets, everything is `accepted`. */
+/** `unknown` counts as missed. What has no target is `accepted`, even without a copy, because no design buys backups. */
 export type TargetStatus = 'met' | 'missed' | 'unknown' | 'accepted';
 
 export type JudgedOutcome = FailureOutcome & {
   status: TargetStatus;
+  /** Also if the processors are overloaded for longer than the target. */
   isTooLong: boolean;
   losesTooMuch: boolean;
-  /** The target relies on a failover, which leaves the hosts beyond their limits. */
-  isTooFull: boolean;
   target: AppliedTarget;
   /** If services have their own targets: the one that decides, whose times these are, and all that miss theirs. */
   service?: string;
   missedServices?: string[];
 };
 
-const exceeds = (ms: SimMs | null, minutes: number | null): boolean =>
-  ms !== null && minutes !== null && ms > minutes * MINUTE;
+const orNull = (ms: SimMs | null): SimMs | null => (ms === NO_WAY_BACK ? null : ms);
 
-const judgedBy = (outcome: FailureOutcome, target: AppliedTarget): JudgedOutcome => {
-  const { minutes: allowed, lostWorkMinutes } = target;
-  if (allowed === null && lostWorkMinutes === null)
-    return {
-      ...outcome,
-      target,
-      status: 'accepted',
-      isTooLong: false,
-      losesTooMuch: false,
-      isTooFull: false,
-    };
-  const isTooLong = exceeds(outcome.lacksStore?.replaceMs ?? outcome.downtimeMs, allowed);
-  const losesTooMuch = exceeds(outcome.lostWorkMs, lostWorkMinutes);
-  const isTooFull = exceeds(outcome.excess?.repairMs ?? null, allowed);
-  const known = isTooLong || losesTooMuch || isTooFull ? 'missed' : 'met';
+const judgedFor = (outcome: FailureOutcome, service: OwnTargets, targets: Targets | null): JudgedOutcome => {
+  const { kind, downtimeMs, lostWorkMs, overload } = outcome;
+  const target = targetFor(service, kind, targets);
+  const harm: ServiceHarm = {
+    downtimeMs: orNull(downtimeMs),
+    lostWorkMs: orNull(lostWorkMs),
+    overload,
+    unknown: downtimeMs === null ? 'files' : undefined,
+  };
+  const row = {
+    name: '',
+    allowed: allowedFor(service, targets ?? undefined),
+    hasTargets: true,
+    costPerHour: 0,
+  };
+  const { verdict, misses } = cellOf(row, { failure: kind, subject: null }, harm);
+  const isAccepted = (target.minutes ?? target.lostWorkMinutes) === null;
   return {
     ...outcome,
     target,
-    status: outcome.downtimeMs === null && !isTooFull && !isTooLong ? 'unknown' : known,
-    isTooLong,
-    losesTooMuch,
-    isTooFull,
+    status: isAccepted ? 'accepted' : verdict === 'met' || verdict === 'unknown' ? verdict : 'missed',
+    isTooLong: misses.downtime || misses.load,
+    losesTooMuch: misses.lostWork,
   };
 };
 
 /** An unknown result may be worse than any time, but not than having no way back. */
 const severityOf = ({ downtimeMs }: FailureOutcome): number => downtimeMs ?? Number.MAX_VALUE;
 
-const STATUS_ORDER: readonly TargetStatus[] = ['missed', 'unknown', 'met'];
+const longerFirst = (a: FailureOutcome, b: FailureOutcome): number =>
+  Math.sign(severityOf(b) - severityOf(a)) || Number(Boolean(b.overload)) - Number(Boolean(a.overload));
 
-/** Once a service has its own targets, services are judged instead of machines, as in Continuity. */
+const STATUS_ORDER: readonly TargetStatus[] = ['missed', 'unknown', 'met', 'accepted'];
+
+/** Returns the longest downtime among the services that miss, or else among all that have a target. */
 export const judgeOutcome = (outcome: FailureOutcome, targets: Targets | null): JudgedOutcome => {
-  const [{ services = [], excess, lacksStore, lostWorkMs }, name] = [
-    outcome,
-    targetRowOf(outcome.kind),
-  ] as const;
-  if (targets === null || !services.some(hasOwnTargets))
-    return judgedBy(outcome, targetFor({}, name, targets));
-  const judged = services
-    .map((it) => ({ ...judgedBy({ ...it.outcome, excess }, targetFor(it, name, targets)), service: it.name }))
-    .filter(({ status }) => status !== 'accepted');
-  const missedServices = judged.flatMap(({ status, service }) => (status === 'met' ? [] : service));
-  const [deciding] = judged.sort(
-    (a, b) =>
-      STATUS_ORDER.indexOf(a.status) - STATUS_ORDER.indexOf(b.status) ||
-      Math.sign(severityOf(b) - severityOf(a)) ||
-      0,
+  const { services, ...whole } = outcome;
+  if (!services?.length) return judgedFor(outcome, {}, targets);
+  const judged = services.flatMap((it) =>
+    it.cases.map((one) => ({ ...judgedFor(one, it, targets), service: it.name })),
   );
-  const isOfOthers =
-    lostWorkMs === NO_WAY_BACK
-      ? deciding.lostWorkMs !== NO_WAY_BACK
-      : lacksStore && deciding.status === 'met';
-  if (!isOfOthers) return { ...deciding, missedServices };
-  // The time of a machine outside all services is not judged, but the loss of its data is, unless that risk is accepted.
-  const ofData = lacksStore ? { ...outcome, lacksStore: { ...lacksStore, replaceMs: 0 } } : outcome;
-  const whole = judgedBy(ofData, targetFor({}, name, targets));
-  return { ...(whole.status === 'accepted' ? deciding : whole), missedServices };
+  const [{ service, ...deciding }] = judged.sort(
+    (a, b) => STATUS_ORDER.indexOf(a.status) - STATUS_ORDER.indexOf(b.status) || longerFirst(a, b),
+  );
+  const { excess, attack, lostWorkMs } = whole;
+  if (targets === null || !services.some(hasOwnTargets))
+    return { ...deciding, excess, attack, lostWorkMs, losesTooMuch: judged.some((it) => it.losesTooMuch) };
+  const missing = judged.filter(({ status }) => status === 'missed' || status === 'unknown');
+  return {
+    ...deciding,
+    excess,
+    attack,
+    service,
+    missedServices: [...new Set(missing.map((it) => it.service))],
+  };
 };
 
-/** Returns the worst outcome for each service. One without services, such as an unplayed case, counts for all. */
+/** A case counts unless an earlier one is as bad in every way. */
+const worstCasesOf = (cases: readonly FailureOutcome[]): FailureOutcome[] => {
+  const sorted = cases.toSorted((a, b) => longerFirst(a, b) || Math.sign(b.lostWorkMs - a.lostWorkMs) || 0);
+  const covers = (a: FailureOutcome, b: FailureOutcome) =>
+    (a.downtimeMs === null) === (b.downtimeMs === null) &&
+    a.lostWorkMs >= b.lostWorkMs &&
+    (a.overload?.ms ?? 0) >= (b.overload?.ms ?? 0);
+  return sorted.reduce<FailureOutcome[]>(
+    (kept, it) => (kept.some((one) => covers(one, it)) ? kept : [...kept, it]),
+    [],
+  );
+};
+
+/** An outcome without services counts for all. */
 const worstServicesOf = (outcomes: readonly FailureOutcome[]): Pick<FailureOutcome, 'services'> => {
   const services = outcomes
     .find((it) => it.services)
     ?.services?.map((service, i) => ({
       ...service,
-      outcome: worstOutcomeOf(outcomes.map((it) => it.services?.[i].outcome ?? it)),
+      cases: worstCasesOf(outcomes.flatMap((it) => it.services?.[i].cases ?? it)),
     }));
   return services ? { services } : {};
 };
 
 /** Returns the outcome with the longest outage, combined with the largest lost work and any excess of the others. */
 export const worstOutcomeOf = (outcomes: readonly FailureOutcome[]): FailureOutcome => ({
-  ...outcomes.reduce((a, b) => (severityOf(b) > severityOf(a) ? b : a)),
+  ...outcomes.reduce((a, b) => (longerFirst(a, b) > 0 ? b : a)),
   lostWorkMs: Math.max(...outcomes.map(({ lostWorkMs }) => lostWorkMs)),
   ...outcomes.flatMap(({ excess }) => (excess ? { excess } : [])).at(0),
   ...worstServicesOf(outcomes),
@@ -113,7 +122,9 @@ export type OutcomeCells = Record<TargetRow, JudgedOutcome | null>;
 export const outcomeCellsOf = (outcomes: Partial<FailureOutcomes>, targets: Targets | null): OutcomeCells => {
   const cellOf = (row: TargetRow) => {
     const own = FAILURES.filter((kind) => targetRowOf(kind) === row).map((kind) => outcomes[kind]);
-    return own.every((one) => one !== undefined) ? judgeOutcome(worstOutcomeOf(own), targets) : null;
+    return own.every((one) => one !== undefined)
+      ? judgeOutcome(worstOutcomeOf(own.toReversed()), targets)
+      : null;
   };
   return {
     host: cellOf('host'),

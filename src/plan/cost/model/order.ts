@@ -2,9 +2,9 @@
 
 import { formatQuantity } from '../../../lib/format/format.ts';
 import { capitalized, sentences } from '../../../simulation/domain/diagnosis/wording.ts';
-import { FAILURE_PHRASES } from './cell-text.ts';
 import type { DesignColumn, Recommendation } from './recommend.ts';
 import type { BillLine } from './table.ts';
+import { failureText } from './cell-text.ts';
 
 export type OrderStep = { verb: string; items: string[] };
 
@@ -17,7 +17,7 @@ export const unjudgedHostsText = ({ yours, alreadyOwned, inquiry }: Recommendati
   const cell = yours.missed.map((row) => yours.cells[row]!).find(({ status }) => status === 'unknown');
   if (!cell || (!cell.gap && inquiry?.questions.length !== 0)) return null;
   return sentences(
-    `Do our present hosts meet the target for ${FAILURE_PHRASES[cell.kind]}?`,
+    `Do our present hosts meet the target for ${failureText(cell)}?`,
     ...(cell.gap
       ? [capitalized(`${cell.gap.lacks}.`), cell.gap.next]
       : ['The simulation cannot tell, and Risks says why. To sign without it, accept this failure.']),

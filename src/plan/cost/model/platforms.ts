@@ -9,7 +9,7 @@ import { amountOf } from './bill-items.ts';
 import { retainedHostsText } from './names.ts';
 import { rebuiltHostsText } from './rebuilt.ts';
 import { bestOf, type DesignColumn, type Recommendation } from './recommend.ts';
-import { replacesHosts, type FailureOutcomes } from './table.ts';
+import { replacesHosts, type FailureOutcomes, type FailureOutcome } from './table.ts';
 
 const stays = ({ key }: DesignColumn): boolean => key === 'stay';
 
@@ -107,12 +107,11 @@ export const evidenceAfter = (chosen: DesignColumn, { evidence }: Scenario): Sce
 export const VSPHERE_REPLICATION_MS = 5 * MINUTE;
 
 /** Adjusts outcomes for VMware. Failures are simulated with Hyper-V Replica, whose copies are fresher. */
-export const outcomesOnVmware = (played: Partial<FailureOutcomes>): Partial<FailureOutcomes> =>
-  Object.fromEntries(
-    Object.values(played)
-      .map((one) => one.onVmware ?? one)
-      .map((it) => [
-        it.kind,
-        { ...it, lostWorkMs: it.lostWorkMs && Math.max(it.lostWorkMs, VSPHERE_REPLICATION_MS) },
-      ]),
-  );
+export const outcomesOnVmware = (played: Partial<FailureOutcomes>): Partial<FailureOutcomes> => {
+  const slower = (it: FailureOutcome): FailureOutcome => ({
+    ...it,
+    lostWorkMs: it.lostWorkMs && Math.max(it.lostWorkMs, VSPHERE_REPLICATION_MS),
+    ...(it.services && { services: it.services.map((one) => ({ ...one, cases: one.cases.map(slower) })) }),
+  });
+  return Object.fromEntries(Object.values(played).map((one) => [one.kind, slower(one.onVmware ?? one)]));
+};

@@ -209,9 +209,9 @@ const attainableBy = ({ cells, missed }: DesignColumn): Partial<Targets> | null 
   if (missed.some((row) => cells[row]!.target.isOwn)) return null;
   const eased: Partial<Targets> = {};
   for (const row of missed) {
-    const { downtimeMs, isTooLong, isTooFull, excess } = cells[row]!;
-    if (isTooLong || downtimeMs === null) eased[`${row}Minutes`] = stepFor(downtimeMs);
-    if (isTooFull) eased[`${row}Minutes`] = stepFor(Math.max(downtimeMs ?? 0, excess!.repairMs));
+    const { downtimeMs, isTooLong, overload } = cells[row]!;
+    if (isTooLong || downtimeMs === null)
+      eased[`${row}Minutes`] = stepFor(downtimeMs && Math.max(downtimeMs, overload?.ms ?? 0));
   }
   const lost = TARGET_ROWS.flatMap((row) => (cells[row]!.losesTooMuch ? cells[row]!.lostWorkMs : []));
   return lost.length > 0 ? { ...eased, lostWorkMinutes: stepFor(Math.max(...lost)) } : eased;

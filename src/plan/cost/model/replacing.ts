@@ -5,7 +5,7 @@ import { amountText } from '../../../simulation/domain/business-figures/amount-t
 import { listed, capitalizeFirst } from '../../../simulation/domain/text/listed.ts';
 import { MINUTE } from '../../../simulation/domain/units.ts';
 import { designPhraseOf } from './alternatives.ts';
-import { outcomeTimeText, FAILURE_PHRASES, lostWorkText } from './cell-text.ts';
+import { outcomeTimeText, lostWorkText, failureText } from './cell-text.ts';
 import { bestOf, type DesignColumn, type Recommendation } from './recommend.ts';
 import {
   FAILURES,
@@ -80,20 +80,20 @@ const timesText = (after: FailureOutcome, before: FailureOutcome): string =>
 
 /** The worst machine hides that a service loses its replica, as long as another has none. */
 const serviceSetback = (phrase: string, after?: FailureOutcome, before?: FailureOutcome): string[] => {
-  const today = new Map(before?.services?.map(({ name, outcome }) => [name, outcome]));
+  const today = new Map(before?.services?.map(({ name, cases }) => [name, cases[0]]));
   const worse = after?.services?.filter(
-    ({ name, outcome }) => today.has(name) && isLonger(outcome, today.get(name)!),
+    ({ name, cases }) => today.has(name) && isLonger(cases[0], today.get(name)!),
   );
   if (!worse?.length) return [];
-  const [{ name, outcome }] = worse;
+  const [{ name, cases }] = worse;
   const others = worse.length > 1 ? `, and ${formatQuantity(worse.length - 1, 'other service')}` : '';
-  return [`${name} after ${phrase} ${timesText(outcome, today.get(name)!)}${others}`];
+  return [`${name} after ${phrase} ${timesText(cases[0], today.get(name)!)}${others}`];
 };
 
 const setbackText = (after: FailureOutcome, before: FailureOutcome): string | string[] => {
   // The accepted risk or the target gives the figures.
   if (waitsForSite(after) && !waitsForSite(before)) return 'no second site';
-  const phrase = FAILURE_PHRASES[after.kind];
+  const phrase = failureText(after);
   return isLonger(after, before)
     ? `${phrase} ${timesText(after, before)}`
     : serviceSetback(phrase, after, before);
@@ -125,7 +125,7 @@ const lossText = (chosen: DesignColumn, yours: DesignColumn): string[] =>
     .slice(0, 1)
     .map(
       ([after, { lostWorkMs }]) =>
-        `lost work after ${FAILURE_PHRASES[after.kind]} (${lostWorkText(after.lostWorkMs)}, now ${lostWorkMs > 0 ? lostWorkText(lostWorkMs) : 'none'})`,
+        `lost work after ${failureText(after)} (${lostWorkText(after.lostWorkMs)}, now ${lostWorkMs > 0 ? lostWorkText(lostWorkMs) : 'none'})`,
     );
 
 /**
@@ -139,6 +139,7 @@ export const setbacksOf = (chosen: DesignColumn, { yours }: Recommendation): str
   isSmaller(chosen.design.source)
     ? TARGET_ROWS.flatMap((row) =>
         FAILURES.filter((kind) => targetRowOf(kind) === row)
+          .toReversed()
           .flatMap((kind) => setbackText(chosen.design.outcomes[kind]!, yours.design.outcomes[kind]!))
           .slice(0, 1),
       ).concat(

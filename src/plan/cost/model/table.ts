@@ -17,11 +17,15 @@ import type { FixCandidate } from '../../../simulation/domain/replay/applied-cha
 import type { InventoryGap } from '../../risks/model/gaps.ts';
 import type { TargetRow, RetainableAsset } from '../../../simulation/domain/targets/targets.ts';
 import type { OwnTargets } from '../../../simulation/domain/targets/own-targets.ts';
+import type { Wait } from '../../../simulation/domain/failures/outcome.ts';
+import type { ServiceHarm } from '../../../simulation/domain/failures/judge.ts';
+import type { Strike } from '../../../simulation/domain/failures/strike.ts';
 
-export const FAILURES = ['host', 'switch', 'storage', 'site', 'patching'] as const;
+/** No design has other backups than today, so ransomware decides nothing, and comes with `site`. */
+export const FAILURES = ['host', 'storage', 'array', 'site', 'patching'] as const;
 export type FailureKind = (typeof FAILURES)[number];
 
-export const targetRowOf = (kind: FailureKind): TargetRow => (kind === 'switch' ? 'host' : kind);
+export const targetRowOf = (kind: FailureKind): TargetRow => (kind === 'array' ? 'site' : kind);
 
 /** The downtime and the lost work of a machine that has no copy left. It exceeds every target, and is never printed. */
 export const NO_WAY_BACK: SimMs = Infinity;
@@ -29,7 +33,7 @@ export const NO_WAY_BACK: SimMs = Infinity;
 export const hasNoWayBack = ({ downtimeMs }: Pick<FailureOutcome, 'downtimeMs'>): boolean =>
   downtimeMs === NO_WAY_BACK;
 
-/** What the worst single failure of a kind does to the machine that it hits hardest. */
+/** What the worst case of a failure does to the service that it hits hardest, as the table of Risks has it. */
 export type FailureOutcome = {
   kind: FailureKind;
   /** Null: unknown, for the reason in `note`. May be `NO_WAY_BACK`. */
@@ -44,22 +48,22 @@ export type FailureOutcome = {
   lostMachines?: string;
   /** The outage's cost, in working hours with all machines down, if it begins on a Tuesday morning. 0 without an end. */
   workingHours: number;
-  /** The machines restart, but need this share of the remaining processors. That counts as down until the repair. */
-  overload?: number;
+  waitsFor: Wait;
+  overload?: ServiceHarm['overload'];
   /**
-   * The machines restart, but the remaining hosts exceed a limit that new ones must keep, until `repairMs` have passed.
-   * `text` completes "would leave …".
+   * The machines restart, but the remaining hosts exceed a limit that new ones must keep. That is only a note.
+   * `text` completes "leaves …".
    */
-  excess?: { note: string; text: string; repairMs: SimMs } | undefined;
+  excess?: { note: string; text: string } | undefined;
   /** It was played without a copy that the real datacenter has, which `note` names. */
   isUpperBound?: true;
   /** What the imported files lack, if that leaves the downtime unknown. */
   gap?: InventoryGap;
   /**
    * Machines need a backup, and the datacenter names no store, as a file from before the stores does. That leaves the
-   * downtime unknown, but no store could make it less than `replaceMs`.
+   * downtime unknown.
    */
-  lacksStore?: { replaceMs: SimMs; missing: MissingEntry };
+  lacksStore?: { missing: MissingEntry };
   /** An array is down until its repair, and keeps its data. */
   keepsData?: true | undefined;
   /** Only with `site`: what ransomware does to the same design. It has no row and no target. */
@@ -69,16 +73,16 @@ export type FailureOutcome = {
   /** Completes "because …". With several clusters, `cluster` is the one that fails. */
   cause?: string;
   cluster?: string;
-  /** Only if the datacenter lists its services: the worst failure of this kind for each. */
+  /** Left out where only the files of an import decide, so that the outcome counts for every service. */
   services?: ServiceOutcome[];
   /** The outcome on VMware, where that can differ from the simulated one on Hyper-V. */
   onVmware?: FailureOutcome;
-  /** What the player of Risks replays, with the design's job. Null if nothing in the design can fail this way. */
-  shown: { failure: FailureCase; cell: CaseCell } | null;
+  /** The case that was played, also as All failures would tell it. Null if nothing in the design can fail this way. */
+  shown: { strike: Strike; failure: FailureCase; cell: CaseCell } | null;
 };
 
-/** `outcome` is that of a whole failure, with the downtime and the lost work of this service. */
-export type ServiceOutcome = OwnTargets & { name: string; outcome: FailureOutcome };
+/** `cases` has those that some targets would find worst for this service, the longest first. */
+export type ServiceOutcome = OwnTargets & { name: string; cases: FailureOutcome[] };
 
 export type FailureOutcomes = Record<FailureKind, FailureOutcome>;
 

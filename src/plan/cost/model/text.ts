@@ -7,7 +7,7 @@ import { amountText, roughText } from '../../../simulation/domain/business-figur
 import { termText } from '../../../simulation/domain/business-figures/plan-text.ts';
 import { listed } from '../../../simulation/domain/text/listed.ts';
 import { designPhraseOf, rivalOf, worstMissedCell } from './alternatives.ts';
-import { outcomeTimeText, FAILURE_PHRASES, noWayBackText } from './cell-text.ts';
+import { outcomeTimeText, noWayBackText, failureText, overloadTimeText } from './cell-text.ts';
 import { targetText, roundedTimeText } from '../../../simulation/domain/targets/time-text.ts';
 import type { JudgedOutcome } from './judge.ts';
 import { retainedHostsText, stepsText } from './names.ts';
@@ -47,9 +47,7 @@ export const worstOutage = (column: DesignColumn, workingHour: number) => {
     .filter(({ downtimeMs }) => downtimeMs)
     .toSorted((a, b) => +hasNoWayBack(b) - +hasNoWayBack(a) || b.workingHours - a.workingHours)
     .at(0);
-  return outcome
-    ? { outcome, phrase: FAILURE_PHRASES[outcome.kind], cost: outcome.workingHours * workingHour }
-    : null;
+  return outcome ? { outcome, phrase: failureText(outcome), cost: outcome.workingHours * workingHour } : null;
 };
 
 const LOST: Record<Exclude<TargetRow, 'patching'>, string> = {
@@ -82,7 +80,7 @@ const paymentText = ({ bill: { now, perYear, perYearToday } }: DesignColumn, cur
 
 /** Completes "No design …". */
 const unmetText = (cell: JudgedOutcome, row: TargetRow): string => {
-  const [allowed, failure] = [cell.target.minutes, FAILURE_PHRASES[cell.kind]];
+  const [allowed, failure] = [cell.target.minutes, failureText(cell)];
   if (cell.service) return `meets the targets of every service after ${failure}`;
   if (!cell.isTooLong) return `survives ${failure} with so little lost work`;
   if (row === 'patching')
@@ -94,8 +92,7 @@ const unmetText = (cell: JudgedOutcome, row: TargetRow): string => {
 
 /** "a host failure would stop all machines for about 9 h, because they are in no cluster". */
 const impactText = (cell: JudgedOutcome, all: number): string => {
-  const failure = FAILURE_PHRASES[cell.kind];
-  if (cell.isTooFull && !cell.isTooLong) return `${failure} would leave ${cell.excess!.text}`;
+  const failure = failureText(cell);
   if (cell.lacksStore)
     return `${failure} would destroy machines whose way back depends on ${MISSING_ENTRIES[cell.lacksStore.missing]}`;
   if (hasNoWayBack(cell)) return `${failure} would leave ${noWayBackText(cell)}, because ${cell.cause}`;
@@ -103,7 +100,7 @@ const impactText = (cell: JudgedOutcome, all: number): string => {
   if (!cell.isTooLong)
     return `${failure} would cost ${cell.service ? `${cell.service} ` : ''}${roundedTimeText(cell.lostWorkMs)} of work`;
   const [where, time] = [cell.cluster ? ` of ${cell.cluster}` : '', outcomeTimeText(cell, 'about ')];
-  if (cell.overload) return `${failure} would overload the processors${where} for ${time}`;
+  if (cell.overload) return `${failure} would overload the processors${where} for ${overloadTimeText(cell)}`;
   const machines = cell.service ?? (cell.machines >= all ? 'all machines' : `machines${where}`);
   return `${failure} would stop ${machines} for ${time}${cell.cause ? `, because ${cell.cause}` : ''}`;
 };
@@ -143,7 +140,7 @@ export const easingText = ({ closest, attainable }: Recommendation): string => {
   const eased = [...TARGET_ROWS, 'lostWork' as const].flatMap((row) => {
     const minutes = attainable[`${row}Minutes`];
     if (minutes === undefined) return [];
-    const what = row === 'lostWork' ? 'of lost work' : `for ${FAILURE_PHRASES[closest.cells[row]!.kind]}`;
+    const what = row === 'lostWork' ? 'of lost work' : `for ${failureText(closest.cells[row]!)}`;
     return `${minutes === null ? 'any length of time' : targetText(minutes)} ${what}`;
   });
   return `“${closest.name}” would do if you allowed ${listed(eased, Infinity)}.`;
@@ -203,7 +200,8 @@ const headlineOf = (best: DesignColumn, result: Recommendation): string => {
  * still be compared by price.
  */
 const undecided = (closest: DesignColumn, result: Recommendation): CostVerdict => {
-  const { kind, note, lacksStore } = closest.cells[closest.missed[0]]!;
+  const cell = closest.cells[closest.missed[0]]!;
+  const { note, lacksStore } = cell;
   // Licenses and migration are priced by the machine.
   const hasAllMachines = !closest.design.clusters?.some(({ margin }) => margin?.memory.share === null);
   const isComparable =
@@ -211,7 +209,7 @@ const undecided = (closest: DesignColumn, result: Recommendation): CostVerdict =
     hasAllMachines &&
     result.columns.every(({ missed }) => missed.join() === closest.missed.join());
   return {
-    headline: `The result of ${FAILURE_PHRASES[kind]} is unknown: ${note}.`,
+    headline: `The result of ${failureText(cell)} is unknown: ${note}.`,
     detail: sentences(
       'Nothing is recommended.',
       isComparable ? platformText(closest, result) : !lacksStore && 'See Risks for what is missing.',

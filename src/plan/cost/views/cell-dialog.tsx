@@ -4,7 +4,7 @@
  */
 import type { ReactNode } from 'react';
 import { FIGURES } from '../../../simulation/domain/business-figures/figures.ts';
-import { lostWorkSentence, noWayBackText, outcomeTimeText } from '../model/cell-text.ts';
+import { lostWorkSentence, noWayBackText, overloadTimeText } from '../model/cell-text.ts';
 import { roundedTimeText } from '../../../simulation/domain/targets/time-text.ts';
 import type { DesignColumn } from '../model/recommend.ts';
 import { hasNoWayBack, targetRowOf, type DesignCandidate, type FailureOutcome } from '../model/table.ts';
@@ -41,7 +41,7 @@ const resultText = (outcome: ChosenCell['outcome']): string => {
   if (downtimeMs === null) return `the result is unknown${cause}`;
   if (hasNoWayBack(outcome)) return `${noWayBackText(outcome)}, because ${outcome.cause}`;
   if (outcome.overload)
-    return `the virtual machines restart, but overload the processors for ${outcomeTimeText(outcome, 'about ')}${cause}`;
+    return `the virtual machines restart, but overload the processors for ${overloadTimeText(outcome)}${cause}`;
   if (downtimeMs === 0)
     return `no ${service ? 'service with a target' : 'virtual machine'} goes down${cause}`;
   return `${service ?? formatQuantity(machines, 'virtual machine')} down for ${outcome.assumed.length > 0 ? 'about' : 'up to'} ${roundedTimeText(downtimeMs)}${cause}`;

@@ -4,7 +4,7 @@ import type { ApiFetch } from '../../../api/client/call.ts';
 import { ClientProvider } from '../../../console/api-hooks/client.tsx';
 import { datacenter } from '../../../simulation/engine/testing/datacenters.ts';
 import { LIVE } from '../../../simulation/protocol/frames.ts';
-import { findQuestions, jobOfDesign, planCost, playDesigns } from '../worker/client.ts';
+import { findQuestions, planCost, playDesigns, jobOfDesign } from '../worker/client.ts';
 import { savedOf } from '../../risks/worker/job.ts';
 import { openConsole } from '../../../console/features/faults/testing/console.tsx';
 import { CostView } from './cost-view.tsx';

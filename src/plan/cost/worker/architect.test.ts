@@ -9,7 +9,6 @@ import { outcomeCellsOf, missedTargetsIn } from '../model/judge.ts';
 import { recommend, type Requirements } from '../model/recommend.ts';
 import { PRESETS } from '../../../simulation/domain/targets/targets.ts';
 import { decisionOf, columnStatusText, costVerdictOf } from '../model/text.ts';
-import { buildWorld } from '../../../simulation/engine/build.ts';
 import { keyedRandomSequence } from '../../../simulation/engine/kernel/random.ts';
 import { parseScenario } from '../../../simulation/scenario/parse.ts';
 import { sampleSize } from '../../../testing/sample-size.ts';
@@ -202,7 +201,7 @@ it.each(Array.from({ length: sampleSize(2, 60) }, (_, i) => `settings-${i}`))(
       hostMinutes: Number(seed.at(-1)) % 2 ? null : 240,
       patchingMinutes: 0,
     };
-    expect(missedTargetsIn(outcomeCellsOf(outcomesIn(buildWorld(sound, seed)), targets))).toEqual([]);
+    expect(missedTargetsIn(outcomeCellsOf(outcomesIn({ ...sound, seed }), targets))).toEqual([]);
     const { recommended, yours } = await proposalFor(spoiled, { targets, keepsStorage: true });
     expect(recommended!.bill.total).toBeLessThanOrEqual(yours.bill.total);
   },

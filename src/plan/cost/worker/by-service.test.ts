@@ -1,19 +1,22 @@
 import { describe, expect, it } from 'vitest';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
-import { PRESETS } from '../../../simulation/domain/targets/targets.ts';
+import { PRESETS, TARGET_ROWS } from '../../../simulation/domain/targets/targets.ts';
 import { MINUTE } from '../../../simulation/domain/units.ts';
-import { createEngine } from '../../../simulation/engine/engine.ts';
 import { productDatacenter } from '../../../testing/datacenters/product-datacenters.ts';
-import { once } from '../../../testing/once.ts';
-import { cellAt, tableOf } from '../../risks/worker/table/testing/tables.ts';
+import { tableOf } from '../../risks/worker/table/testing/tables.ts';
 import { noteText } from '../model/cell-text.ts';
 import { outcomeCellsOf } from '../model/judge.ts';
 import { recommend } from '../model/recommend.ts';
 import { setbacksOf } from '../model/replacing.ts';
-import { closesSite, NO_WAY_BACK } from '../model/table.ts';
+import { closesSite, NO_WAY_BACK, FAILURES, targetRowOf } from '../model/table.ts';
 import { costVerdictOf } from '../model/text.ts';
 import { outcomesIn } from './outcomes.ts';
 import { playedIn } from './testing/tables.ts';
+import { sampleSize } from '../../../testing/sample-size.ts';
+import { randomCompany } from '../../risks/worker/table/testing/random-company.ts';
+import { savedAtStart } from '../../risks/worker/job.ts';
+import { DesignComparison } from './table.ts';
+import { isMiss } from '../../../simulation/domain/failures/judge.ts';
 
 const WHOLESALER = productDatacenter('wholesaler');
 const { targets } = PRESETS.standard;
@@ -30,39 +33,52 @@ const decisionFor = (scenario: Scenario) =>
     { targets, alreadyOwned: true },
   );
 
-describe('given the wholesaler', () => {
-  it('then each service has the results of Continuity after a host failure, a fire and ransomware', () => {
-    const table = once('continuity wholesaler.json', () => tableOf(WHOLESALER));
-    const { host, site } = outcomesIn(createEngine(WHOLESALER).world);
-    const outcomes = { host, site, ransomware: site.attack! };
-    for (const failure of ['host', 'site', 'ransomware'] as const) {
-      expect(outcomes[failure].services!.map(({ name }) => name)).toEqual([
-        'Picking',
-        'Order entry',
-        'Files',
-      ]);
-      for (const { name, outcome } of outcomes[failure].services!) {
-        const cell = cellAt(table, name, failure);
-        // The two strike at different times of day, and so draw other boot times.
-        const isClose = (ms: number, other: number | null) =>
-          ms === (other ?? NO_WAY_BACK) || Math.abs(ms - other!) < MINUTE;
-        const agrees =
-          isClose(outcome.downtimeMs!, cell.downtimeMs) && isClose(outcome.lostWorkMs, cell.lostWorkMs);
-        expect({ name, failure, agrees }).toEqual({ name, failure, agrees: true });
+const DATACENTERS = [
+  ...['wholesaler', 'clinic', 'two-node', 'replica'].map((name) => [name, productDatacenter(name)] as const),
+  ...Array.from(
+    { length: sampleSize(2, 60) },
+    (_, i) => [`the company of seed ${i}`, randomCompany(`cost ${i}`)] as const,
+  ),
+];
+
+it.each(DATACENTERS)(
+  'given %s, then each row of Cost has a time and the verdict of the table of Risks',
+  (_, file) => {
+    for (const { targets: wanted } of [PRESETS.standard, PRESETS.critical]) {
+      const job = { saved: savedAtStart({ ...file, targets: wanted }) };
+      const { setup } = DesignComparison.of(job)!.entryOf('yours');
+      const [table, rows] = [tableOf(setup, true), outcomeCellsOf(outcomesIn(setup), wanted)];
+      for (const row of TARGET_ROWS) {
+        const { status, downtimeMs } = rows[row]!;
+        const cells = FAILURES.flatMap((kind) =>
+          targetRowOf(kind) === row ? table.columns[kind]!.cells : [],
+        );
+        const judged = cells.filter(({ allowed }) => (allowed.downtimeMs ?? allowed.lostWorkMs) !== null);
+        const [missed, isUnknown] = [judged.filter(isMiss), judged.some(({ unknown }) => unknown)];
+        const expected =
+          missed.length > 0 ? 'missed' : isUnknown ? 'unknown' : judged.length > 0 ? 'met' : 'accepted';
+        expect([row, status]).toEqual([row, expected]);
+        const told = [missed, judged, cells].find(({ length }) => length > 0)!;
+        const times = told.map((it) =>
+          it.unknown ? null : it.lostWorkMs === null ? NO_WAY_BACK : it.downtimeMs,
+        );
+        expect(times).toContain(downtimeMs);
       }
     }
-  });
+  },
+);
 
+describe('given the wholesaler', () => {
   it('when only Picking has a target, then it decides the lost site, which the preset accepts for the others', () => {
     const cellsWith = (minutes: Record<string, number>) =>
-      outcomeCellsOf(outcomesIn(createEngine(withTargets(minutes)).world), targets);
+      outcomeCellsOf(outcomesIn(withTargets(minutes)), targets);
     const { site, patching } = cellsWith({ Picking: 240 });
     expect([site!.status, Math.ceil(site!.downtimeMs! / MINUTE) < 15, noteText(site!)]).toEqual([
       'met',
       true,
       expect.stringMatching(/^Picking, loses [56] min$/),
     ]);
-    expect(patching!.service).toBeUndefined();
+    expect(patching!.target).toMatchObject({ minutes: 5, isOwn: false });
     expect(cellsWith({ Picking: 5, Files: 2_880 }).site).toMatchObject({
       status: 'missed',
       service: 'Files',
@@ -83,15 +99,15 @@ describe('given the wholesaler', () => {
     const decision = decisionFor(withTargets({}));
     const closing = decision.all.find(({ design }) => closesSite(design.source))!;
     expect(setbacksOf(closing, decision)).toContainEqual(
-      expect.stringMatching(/^Picking after losing the site \(no way back, now 1\d min\)/),
+      expect.stringMatching(/^Picking after a fire \(no way back, now 1\d min\)/),
     );
     const { detail } = costVerdictOf({ ...decision, recommended: closing, closest: null });
-    expect(detail).toMatch(/Worse than now: .*Picking after losing the site/);
+    expect(detail).toMatch(/Worse than now: .*Picking after a fire/);
   });
 });
 
 it('given the clinic, when its site is lost, then only the service that is back with the firewall names it as the cause', () => {
-  const { services } = outcomesIn(createEngine(productDatacenter('clinic')).world).site;
-  const waiting = services!.filter(({ outcome }) => outcome.cause === 'Firewall must be replaced');
+  const { services } = outcomesIn(productDatacenter('clinic')).site;
+  const waiting = services!.filter(({ cases }) => cases[0].cause === 'Firewall must be replaced');
   expect(waiting.map(({ name }) => name)).toEqual(['Mail']);
 });

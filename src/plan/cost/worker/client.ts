@@ -47,7 +47,7 @@ export const playFailuresIn = (pool: Pool) => async (runs: FailureRun[]) => {
   return outcomes;
 };
 
-/** Returns the job (a saved datacenter) on which the Risks page replays a failure of a design. */
+/** Returns the job (a saved datacenter) of a design. */
 export const jobOfDesign = (job: RisksJob, source: DesignSource) => askCost('jobOf', [job, source]);
 
 export const requestPrices = (request: PriceRequest) => askCost('pricesOf', [request]);

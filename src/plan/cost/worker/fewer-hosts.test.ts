@@ -5,7 +5,6 @@ import { typicalMix } from '../../../simulation/domain/new-datacenter/mix.ts';
 import { withAnswer, INITIAL_ANSWERS } from '../../../simulation/domain/new-datacenter/sizing.ts';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import { recommend } from '../model/recommend.ts';
-import { FAILURE_PHRASES } from '../model/cell-text.ts';
 import { FAILURES } from '../model/table.ts';
 import { orderSteps } from '../model/order.ts';
 import { setbacksOf, retainingText } from '../model/replacing.ts';
@@ -25,6 +24,7 @@ import { pricedIn, decidedIn, withOneSwitch } from './testing/tables.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 import { amountOf } from '../model/bill-items.ts';
 import { orderIn, proposalFor } from './testing/exports.ts';
+import { phraseOf } from '../../risks/model/table/text.ts';
 
 const read = (file: unknown): Scenario => {
   const result = parseScenario(file);
@@ -72,7 +72,7 @@ it('given any design that loses more work than today, then the paper names the f
   );
   expect(losses.some(({ text }) => /\(30.s, now none\)/.test(text))).toBe(true);
   for (const { text, column } of losses) {
-    const kind = FAILURES.find((it) => text.startsWith(`lost work after ${FAILURE_PHRASES[it]} (`))!;
+    const kind = FAILURES.find((it) => text.startsWith(`lost work after ${phraseOf({ failure: it })} (`))!;
     const [then, now] = [column, result.yours].map(({ design }) => design.outcomes[kind]!.lostWorkMs);
     expect([then > now, text.endsWith('now none)')]).toEqual([true, now === 0]);
   }

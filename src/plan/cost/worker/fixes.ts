@@ -20,11 +20,8 @@ import type { OpenedDatacenter } from '../../risks/worker/setup.ts';
 import { fewerHosts } from './fewer-hosts.ts';
 import { withOrderedMemory, memoryToShrink, withMemory } from './ordered-memory.ts';
 import { playing } from './outcomes.ts';
-import { exceededIn, loadsIn, usageOf } from './limits.ts';
-import { moreNodes } from '../../risks/model/risk-text.ts';
 import { can } from '../../../simulation/domain/versions/versions.ts';
 import { versionIn } from '../../../simulation/engine/business/figures/figures.ts';
-import { LIMITS } from '../../../simulation/scenario/limits.ts';
 import { singleLinksIn } from '../../risks/worker/imported.ts';
 
 /** Merges candidates, keeping each change's highest count. A replica site copies the hosts, so it comes last. */
@@ -50,32 +47,16 @@ const joined = (fixCandidates: readonly FixCandidate[]): FixCandidate => {
   };
 };
 
-/** Returns a fix that adds as many nodes as a processor overload needs. An import has `withinLimits` instead. */
+/** Returns a fix that adds as many nodes as a processor overload needs. */
 const nodesFor = ({ world }: Testbed, { overload, shown }: FailureOutcome): FixCandidate | [] => {
   const cluster = overload && named(world, 'clusters', shown!.failure.cluster ?? '');
   if (!cluster) return [];
-  const length = Math.ceil((overload - 1) * (cluster.nodes.length - 1));
+  const length = Math.ceil((overload.share - 1) * (cluster.nodes.length - 1));
   return {
     repairs: false,
     changes: Array.from({ length }, () => ({ kind: 'oneMoreNode', name: cluster.name })),
   };
 };
-
-/** Returns for each cluster the nodes that bring its processors within the limits, and then the memory. */
-const withinLimits = (testbed: Testbed, file: Scenario): FixCandidate[] =>
-  loadsIn(testbed).flatMap((load) => {
-    const { name, hosts } = load;
-    const exceeded = (added: number) =>
-      exceededIn(
-        usageOf({ ...load, hosts: [...hosts, ...Array.from({ length: added }, () => hosts.at(-1)!)] }),
-      );
-    let added = 0;
-    while (added < LIMITS.hosts && exceeded(added).some((part) => part !== 'memory')) added += 1;
-    const nodes = fixCandidateOf(...moreNodes(name, added));
-    if (exceeded(added).length === 0) return added > 0 ? withOrderedMemory(nodes, file) : [];
-    // The size of the memory follows from the limit.
-    return withOrderedMemory({ ...nodes, fixes: [{ kind: 'memory', cluster: name, gigabytes: 0 }] }, file);
-  });
 
 function* remediesFor(
   outcomes: readonly FailureOutcome[],
@@ -99,7 +80,7 @@ function* remediesFor(
       },
     }) => [kind, cluster, network, array].join(),
   );
-  const found = testbed.imported ? [] : outcomes.flatMap((one) => nodesFor(testbed, one));
+  const found = outcomes.flatMap((one) => nodesFor(testbed, one));
   for (const own of alike.values()) {
     const { network } = own[0].failure.faults[0];
     // A second switch brings a second adapter with it.
@@ -218,9 +199,9 @@ function* withSettings({ each, testbed }: Played, variants: VariantsAfter): Gene
   const next =
     variants.settings.changes.length > before.changes.length && variants.testbedWith(fixCandidateOf());
   if (!next || 'reason' in next) return { each, testbed };
-  const after = each.filter(({ kind }) => kind === 'storage' || kind === 'site');
-  for (const kind of ['host', 'switch', 'patching'] as const)
-    after.push(...(yield* playing(next, kind)).each);
+  const after = each.filter(({ kind }) => kind !== 'host' && kind !== 'patching');
+  for (const kind of ['host', 'patching'] as const)
+    after.push(...(yield* playing(next.origins as Scenario, kind)).each);
   return yield* withSettings({ each: after, testbed: next }, variants);
 }
 
@@ -243,7 +224,6 @@ export function* fixCandidatesFor(
     testbed.imported ? withOrderedMemory(fixCandidate, file) : fixCandidate,
   );
   const others = [
-    withinLimits(testbed, file),
     yield* remediesFor(ofParts, testbed, variants),
     isOneSite ? replicaSites : yield* remediesFor(ofSites, testbed, variants),
     ...FRESHER.map((kind) => ('reason' in applyChange(file, { kind }) ? [] : [fixCandidateOf({ kind })])),

@@ -1,4 +1,4 @@
-/** The limits of memory and processors that hosts must keep after a failure, whether they are owned or new. */
+/** The limits of memory and processors that new hosts must keep after a failure. For owned ones, they are a note. */
 
 import { HOST_RESERVE_MB, vmMemoryMB } from '../../../simulation/domain/hosts/memory.ts';
 import { MAX_MEMORY_SHARE } from '../../../simulation/domain/hosts/proposed-memory.ts';
@@ -64,7 +64,7 @@ export const loadsIn = ({ world, imported }: Pick<Testbed, 'world' | 'imported'>
 };
 
 /** Describes the first limit that a cluster exceeds. VMware overcommits, so there the memory in use counts. */
-export const exceededLimitIn = (testbed: Testbed, isOnVmware: boolean) =>
+export const exceededLimitIn = (testbed: Pick<Testbed, 'world' | 'imported'>, isOnVmware: boolean) =>
   loadsIn(testbed)
     .flatMap((load) => {
       const used = testbed.imported?.evidence.find(

@@ -10,7 +10,7 @@ import {
   HA_RESTART_MS,
 } from '../../risks/model/verdicts/on-vmware.ts';
 import { capacitiesIn } from '../../risks/worker/capacity.ts';
-import type { Testbed } from '../../risks/worker/testbed.ts';
+import type { PlayedDesign } from './outcomes.ts';
 
 type Shown = NonNullable<FailureOutcome['shown']>;
 
@@ -41,15 +41,10 @@ const drained = (cell: CaseCell): CaseCell => {
  * Returns for each cluster on VMware whether it survives (null: Risks cannot tell), and its cases as if memory were no
  * limit. A design that stays turns VMware HA on. A verdict that holds if the assumptions do counts as survival.
  */
-export const verdictsOnVmware = (testbed: Testbed, played: readonly Shown[]) => {
-  const { world, origins } = testbed;
-  const evidence = testbed.imported!.evidence.filter(
-    ({ topic }) => topic !== 'ha-off' && topic !== 'monitoring-off',
-  );
-  // The verdict covers only automatic restarts.
-  const automatic = played.map((it) => (it.cell.failover ? { ...it, cell: testbed.play(it.failure) } : it));
+export const verdictsOnVmware = ({ world, origins, imported }: PlayedDesign, automatic: readonly Shown[]) => {
+  const evidence = imported!.evidence.filter(({ topic }) => topic !== 'ha-off' && topic !== 'monitoring-off');
   const analysis = {
-    ...analysisOf({ ...testbed.imported!, evidence }, automatic),
+    ...analysisOf({ ...imported!, evidence }, automatic),
     capacities: capacitiesIn(world, evidence, origins),
   };
   const restartMs =

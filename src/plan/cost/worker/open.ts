@@ -11,6 +11,7 @@ import { savedAtStart, savedOf } from '../../risks/worker/job.ts';
 import { openForAnalysis } from '../../risks/worker/open.ts';
 import { atRest } from '../../years/worker/at-rest.ts';
 import { appliedWithQuote } from './applied/answer.ts';
+import { setupOf } from '../../../simulation/replay/setup/setup-of.ts';
 
 /**
  * Advances to a full minute. Heartbeats and health checks repeat within a minute, so results would otherwise depend on
@@ -26,7 +27,7 @@ const atFullMinute = (world: World): World => {
 export const repaired = (world: World, file: Scenario): World =>
   needsRepair(world, file) ? atRest(restoreEngine(world)) : atFullMinute(world);
 
-/** Returns the job (a saved datacenter) on which the Risks page replays a failure of a design. */
+/** Returns the job (a saved datacenter) of a design. */
 export const jobOf = (job: RisksJob, source: DesignSource): RisksJob => {
   if (source.kind !== 'open' && source.scenario) return { saved: savedAtStart(source.scenario) };
   const opened = openForAnalysis(job.saved);
@@ -37,4 +38,10 @@ export const jobOf = (job: RisksJob, source: DesignSource): RisksJob => {
   if ('reason' in result) throw new Error(result.reason);
   const { scenario, world, actions } = result;
   return { saved: savedOf(scenario, repaired(world, scenario), actions) };
+};
+
+/** The failures of a design are played on its setup, as those of the table of Risks are. */
+export const setupOfDesign = (job: RisksJob, source: DesignSource): Scenario => {
+  const { world, history } = openForAnalysis(jobOf(job, source).saved);
+  return source.kind === 'open' ? setupOf(world, history.scenario) : history.scenario;
 };

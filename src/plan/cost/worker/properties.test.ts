@@ -26,7 +26,7 @@ import { parseScenario } from '../../../simulation/scenario/parse.ts';
 import { sampleSize } from '../../../testing/sample-size.ts';
 import { savedAtStart, savedOf } from '../../risks/worker/job.ts';
 import { openForAnalysis } from '../../risks/worker/open.ts';
-import { jobOf } from './open.ts';
+import { jobOf, setupOfDesign } from './open.ts';
 import { outcomesIn } from './outcomes.ts';
 import { decide } from './search.ts';
 import { playDesigns } from './client.ts';
@@ -105,9 +105,7 @@ describe.each(SEEDS)('the designs for the random datacenter %s', (seed) => {
     for (const { id, source, outcomes, hasCluster, shape } of table().designs) {
       if (source.kind !== 'new') continue;
       expectRoom(source.scenario);
-      const assumed = (hasCluster ? [outcomes.host, outcomes.switch, outcomes.patching] : []).flatMap(
-        (it) => it!.assumed,
-      );
+      const assumed = (hasCluster ? [outcomes.host, outcomes.patching] : []).flatMap((it) => it!.assumed);
       expect([id, assumed, outcomes.site!.assumed.includes('siteDestroyedMinutes')]).toEqual([
         id,
         [],
@@ -145,8 +143,10 @@ describe.each(SEEDS)('the designs for the random datacenter %s', (seed) => {
       const { id, source } = alike[0].recommended!.design;
       const file = source.kind !== 'open' && source.scenario;
       const opened = file ? { saved: savedAtStart(openedFile(file, alike[0])) } : jobOf(job, source);
-      const { world } = openForAnalysis(opened.saved);
-      const [outcomes, after] = [outcomesIn(world), DesignComparison.of(opened)!.table];
+      const [outcomes, after] = [
+        outcomesIn(setupOfDesign(opened, { kind: 'open' })),
+        DesignComparison.of(opened)!.table,
+      ];
       const hostIn = ({ designs }: typeof after) =>
         designs.find((it) => it.id === 'host')!.bills.bought.total;
       expect([id, hostIn(after)]).toEqual([id, hostIn(table())]);
@@ -202,11 +202,8 @@ describe('the run for a window', () => {
     const engine = restoreEngine(openForAnalysis(savedAtStart(file)).world);
     const [first, ...others] = [0, 37_300, 4_000_700].map((at) => {
       engine.runUntil(at);
-      const { saved } = jobOf({ saved: savedOf(file, engine.world, []) }, { kind: 'open' });
-      return Object.values(outcomesIn(openForAnalysis(saved).world)).map((it) => [
-        it.downtimeMs,
-        it.lostWorkMs,
-      ]);
+      const setup = setupOfDesign({ saved: savedOf(file, engine.world, []) }, { kind: 'open' });
+      return Object.values(outcomesIn(setup)).map((it) => [it.downtimeMs, it.lostWorkMs]);
     });
     expect(others).toEqual([first, first]);
   });

@@ -8,19 +8,17 @@ import {
   type Requirements,
 } from '../model/recommend.ts';
 import { type FailureKind, type FailureOutcome, targetRowOf } from '../model/table.ts';
-import type { World } from '../../../simulation/engine/kernel/world.ts';
-import type { Origins } from '../../risks/worker/imported.ts';
-import { Testbed } from '../../risks/worker/testbed.ts';
 import { playing } from './outcomes.ts';
 import type { DesignComparison } from './table.ts';
+import type { Scenario } from '../../../simulation/domain/scenario.ts';
 
-export type FailureRun = { world: World; origins: Origins; kind: FailureKind };
+export type FailureRun = { setup: Scenario; kind: FailureKind };
 
-export const outcomeOf = ({ world, origins, kind }: FailureRun): FailureOutcome =>
-  runToCompletion(playing(new Testbed(world, { origins }), kind)).worst;
+export const outcomeOf = ({ setup, kind }: FailureRun): FailureOutcome =>
+  runToCompletion(playing(setup, kind)).worst;
 
-/** The kinds of failure, quickest to play first. */
-const ORDER: FailureKind[] = ['patching', 'switch', 'host', 'storage', 'site'];
+/** The kinds of failure, those that rule out most designs first. */
+const ORDER: FailureKind[] = ['host', 'patching', 'storage', 'array', 'site'];
 
 /**
  * Plays failures until the recommendation is certain. An unplayed failure counts as meeting its target, so a design can
@@ -46,9 +44,8 @@ export const decide = async (
     );
     if (entries.size === 0) return recommend({ ...table, isComplete: true }, wishes);
     const played = await play(
-      Array.from(entries, ({ world, origins, outcomes }) => ({
-        world,
-        origins,
+      Array.from(entries, ({ setup, outcomes }) => ({
+        setup,
         kind: order.find((it) => !outcomes[it])!,
       })),
     );

@@ -385,11 +385,9 @@ it.each(seeds(5, 150))(
     const hosts = hostRows(count, { 'CPU usage %': 10, 'Memory usage %': pick(20, 45, 60, 90) });
     const machines = machineRows(pick(1, 2, 3) * count, count, { Memory: 1_024 * pick(8, 48, 72, 140) });
     const scenario = await imported(machines, pick(hosts, hosts, without(hosts, 'Memory usage %')));
-    const { worst } = runToCompletion(
-      playing(new Testbed(buildWorld(scenario, scenario.seed), { origins: scenario }), 'host'),
-    );
+    const { worst } = runToCompletion(playing(scenario, 'host'));
     const inCost = [worst.onVmware!, worst].map(({ downtimeMs, assumed }) =>
-      downtimeMs === null ? null : assumed.length === 0,
+      downtimeMs === null ? null : !assumed.includes('serverStopsMinutes'),
     );
     expect(inCost).toEqual(
       verdictsOf(singlesOf(scenario)).map(({ survives, ifAssumed }) => survives ?? (ifAssumed ? true : null)),

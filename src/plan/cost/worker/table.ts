@@ -45,25 +45,26 @@ import { regroupedFile, regroupingsFor } from './regrouping.ts';
 import { fixCandidateText } from '../../risks/model/risk-text.ts';
 import { hasOwnTargets } from '../../../simulation/domain/targets/own-targets.ts';
 import { isServicePresent } from '../../../simulation/engine/business/services/defined.ts';
+import { setupOf } from '../../../simulation/replay/setup/setup-of.ts';
 
 /** One datacenter, which stands for two designs if it can stay on VMware. */
 type Entry = BuiltDesign & {
   candidates: DesignCandidate[];
   outcomes: Partial<FailureOutcomes>;
-  testbed?: Testbed;
+  /** What its failures are played on. */
+  setup: Scenario;
 };
 
 /** A datacenter that fixes are tried on: the open one, or a `file` with its hosts rearranged. */
 type Start = { id: string; file?: Scenario; regrouped?: Regrouping[] };
 
-type Played = Pick<Entry, 'world' | 'origins' | 'outcomes' | 'testbed'>;
+type Played = Pick<Entry, 'setup' | 'outcomes'>;
 
 /** Plays the kinds of failure that `entry` lacks, and returns each case's outcome. */
 function* play(entry: Played, kinds: readonly FailureKind[] = FAILURES): Generator<void, FailureOutcome[]> {
   const each: FailureOutcome[] = [];
   for (const kind of kinds.filter((it) => !entry.outcomes[it])) {
-    entry.testbed ??= new Testbed(entry.world, { origins: entry.origins });
-    const played = yield* playing(entry.testbed, kind);
+    const played = yield* playing(entry.setup, kind);
     entry.outcomes[kind] = played.worst;
     each.push(...played.each);
   }
@@ -203,10 +204,7 @@ export class DesignComparison {
   *play(): Generator<void, DesignTable> {
     yield* this.list();
     const priceOf = ({ candidates: [{ bills }] }: Entry) => bills.owned.total;
-    for (const entry of this.#competing.toSorted((a, b) => priceOf(a) - priceOf(b))) {
-      yield* play(entry);
-      delete entry.testbed;
-    }
+    for (const entry of this.#competing.toSorted((a, b) => priceOf(a) - priceOf(b))) yield* play(entry);
     this.#isComplete = true;
     return this.table;
   }
@@ -235,15 +233,16 @@ export class DesignComparison {
   *#addFixed({ id, file, regrouped }: Start): Generator<void> {
     const opened = file ? openForAnalysis(savedAtStart(file)) : this.#opened;
     const [{ world }, setup] = file ? [opened, opened.history.scenario] : [this.#open, this.#setup];
-    const played: Played = file ? { world, origins: file, outcomes: {} } : this.#entries[0];
+    const played: Played = file ? { setup: file, outcomes: {} } : this.#entries[0];
+    const origins = file ?? this.#open.origins;
     // Skip this start if some machines no longer run in it.
-    const [demand, wanted] = [demandIn(world, importedIn(world, played.origins)), this.#facts.demand];
+    const [demand, wanted] = [demandIn(world, importedIn(world, origins)), this.#facts.demand];
     if (regrouped ? demand.vcpus !== wanted.vcpus : !same(demand, wanted)) return;
     const each = yield* play(played);
     yield;
     const repairs = !file && this.#facts.isRepaired === true;
     const fixCandidates = yield* fixCandidatesFor(
-      { each, testbed: played.testbed! },
+      { each, testbed: new Testbed(world, { origins }) },
       { opened, setup },
       repairs,
     );
@@ -294,7 +293,7 @@ export class DesignComparison {
 
   /**
    * Whether a fixed design has the same hosts, storage and sites as `world` and, if clustered, needs no repair or
-   * manual failover after host, switch and patching cases. A rebuilt design would win by a few ports, but lose the
+   * manual failover after host and patching cases. A rebuilt design would win by a few ports, but lose the
    * datacenter's settings.
    */
   *#hasFixLike(world: World): Generator<void, boolean> {
@@ -302,11 +301,16 @@ export class DesignComparison {
     for (const entry of outline ? this.#entries : []) {
       if (entry.source.kind === 'new' || outlineOf(entry.world) !== outline) continue;
       if (!entry.candidates[0].hasCluster) return true;
-      const kinds = ['host', 'switch', 'patching'] as const;
+      const kinds = ['host', 'patching'] as const;
       yield* play(entry, kinds);
       if (kinds.every((kind) => entry.outcomes[kind]!.assumed.length === 0)) return true;
     }
     return false;
+  }
+
+  /** The open datacenter is played as Risks plays it. */
+  #setupOf({ source, world, origins }: BuiltDesign): Scenario {
+    return source.kind === 'open' ? setupOf(world, origins) : origins;
   }
 
   #hasBaysFor({ source, world }: BuiltDesign): boolean {
@@ -326,7 +330,7 @@ export class DesignComparison {
     if (!built || !this.#hasBaysFor(built)) return undefined;
     const candidates = designCandidatesOf(id, built, this.#baseline);
     if (candidates.some(({ bills }, i) => bills.owned.total < (rival?.[i].bills.owned.total ?? Infinity)))
-      this.#entries.push({ ...built, candidates, outcomes: {} });
+      this.#entries.push({ ...built, candidates, outcomes: {}, setup: this.#setupOf(built) });
     return candidates;
   }
 }

@@ -5,9 +5,9 @@ import type { RisksJob } from '../../risks/model/analysis.ts';
 import { reimported } from '../../risks/worker/applied/reimported.ts';
 import { applyFix } from './applied/answer.ts';
 import { pricesOf } from './fix-prices/answer.ts';
-import { jobOf } from './open.ts';
 import { outcomeOf } from './search.ts';
 import { DesignComparison } from './table.ts';
+import { jobOf, setupOfDesign } from './open.ts';
 
 /** The changes to the table since the last message. The designs' datacenters are too large to resend. */
 export type DesignTableUpdate = Omit<DesignTable, 'designs'> & {
@@ -40,4 +40,4 @@ function* playDesigns(job: RisksJob): Generator<DesignTableUpdate, void> {
   yield newsOf(comparison.table, sent.designs);
 }
 
-export const costTasks = { playDesigns, jobOf, outcomeOf, pricesOf, applyFix, reimported };
+export const costTasks = { playDesigns, jobOf, setupOfDesign, outcomeOf, pricesOf, applyFix, reimported };

@@ -58,8 +58,8 @@ export class Trials {
 
   /** A design of new parts follows from its file alone, and most answers leave that as it is. */
   #outcomeOf(run: FailureRun): FailureOutcome {
-    if (run.origins.assumptions) return outcomeOf(run);
-    const key = run.kind + JSON.stringify(run.origins);
+    if (run.setup.assumptions) return outcomeOf(run);
+    const key = run.kind + JSON.stringify(run.setup);
     return this.#outcomes.get(key) ?? this.#outcomes.set(key, outcomeOf(run)).get(key)!;
   }
 }

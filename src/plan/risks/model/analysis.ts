@@ -263,3 +263,16 @@ export const playedOf = ({ cases, cells }: Analysis, isWanted: (one: FailureCase
     const cell = cells[place];
     return cell !== null && cell.verdict !== 'unknown' && isWanted(one) ? [{ ...one, cell }] : [];
   });
+
+export const caseVerdictOf = ({
+  machines,
+  applications,
+  failover,
+  frozen,
+}: Pick<CaseCell, 'machines' | 'applications' | 'failover' | 'frozen'>): CaseVerdict => {
+  if (applications.some(staysDown) || machines.some((it) => it.isHighlyAvailable && staysDown(it)))
+    return 'down';
+  if (machines.some(staysDown)) return 'unprotected';
+  if (failover?.missingDisks) return 'losesDisks';
+  return frozen || machines.length + applications.length > 0 ? 'recovers' : 'unaffected';
+};

@@ -15,19 +15,17 @@ export type FailureDialogProps = {
   start: () => PlayableWhatIf<WatchQuestions>;
   /** The Map, which reads the store of the nearest `DatacenterProvider`. */
   map: ReactNode;
-  /** The result text when opened from a cell of Cost. It includes the repair, which is not played. */
-  ofCost?: ReactNode;
   onClose: () => void;
 };
 
-export function FailureDialog({ job, failure, cell, start, map, ofCost, onClose }: FailureDialogProps) {
+export function FailureDialog({ job, failure, cell, start, map, onClose }: FailureDialogProps) {
   const state = useWhatIf(start, failure.subject, async (whatIf, onProgress) =>
     openFailure(whatIf, {
       ...(await whatIf.ask('watch', { job, failure, cell }, onProgress)),
       failsAt: cell.failsAt,
     }),
   );
-  const result = ofCost ?? (
+  const result = (
     <>
       <strong>Result: {caseCellText(cell)}</strong> {downReasonsText(cell.reasons)}
     </>
@@ -37,7 +35,7 @@ export function FailureDialog({ job, failure, cell, start, map, ofCost, onClose 
       {...{ result, state, map, onClose }}
       title={caseTitle(failure)}
       caveats={caveatsText(cell.caveats)}
-      from={ofCost ? 'Cost' : 'Risks'}
+      from="Risks"
     />
   );
 }

@@ -9,12 +9,11 @@ import type { SimMs } from '../../../simulation/domain/units.ts';
 import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
 import {
   isSingle,
-  staysDown,
   type FailureCase,
   type CaseCell,
   type CaseStep,
   type ImportFindings,
-  type CaseVerdict,
+  caseVerdictOf,
 } from '../model/analysis.ts';
 import { caveatsOf } from '../model/caveats.ts';
 import { someText } from '../model/evidence-text.ts';
@@ -36,19 +35,6 @@ import { beginMaintenance } from './maintenance.ts';
 import { isHighlyAvailable, downReasonsOf } from '../../../simulation/replay/play/failures/reasons.ts';
 import { restsAt, runUntilSettled } from './settle.ts';
 import { cyclesEndAt, decisionFor, failOverIn } from './manual-failover.ts';
-
-const verdictOf = ({
-  machines,
-  applications,
-  failover,
-  frozen,
-}: Pick<CaseCell, 'machines' | 'applications' | 'failover' | 'frozen'>): CaseVerdict => {
-  if (applications.some(staysDown) || machines.some((it) => it.isHighlyAvailable && staysDown(it)))
-    return 'down';
-  if (machines.some(staysDown)) return 'unprotected';
-  if (failover?.missingDisks) return 'losesDisks';
-  return frozen || machines.length + applications.length > 0 ? 'recovers' : 'unaffected';
-};
 
 const downtimeOf = (gaps: readonly AvailabilityGap[], failsAt: SimMs): SimMs | null =>
   gaps.some(({ to }) => to === null)
@@ -292,7 +278,7 @@ export class Testbed {
         ? evidenceOfPart(evidence, one).filter(({ count = 0 }) => count < 2)
         : [];
     return {
-      verdict: verdictOf(outcome),
+      verdict: caseVerdictOf(outcome),
       orders,
       steps,
       failsAt,

@@ -4,7 +4,6 @@
  */
 import { planSetupOf } from '../../../plan/risks/worker/setup.ts';
 import { jobOf } from '../../../plan/cost/worker/open.ts';
-import { patch } from '../../../plan/cost/worker/patching.ts';
 import { foundFaults } from '../../../simulation/domain/import/found-faults.ts';
 import { openForAnalysis } from '../../../plan/risks/worker/open.ts';
 import { Testbed } from '../../../plan/risks/worker/testbed.ts';
@@ -25,6 +24,9 @@ import { withOwnDefaults } from '../../../simulation/domain/backup/earlier-defau
 import { toFile } from '../../../simulation/scenario/to-file.ts';
 import { basisIn } from '../amounts.ts';
 import { AT_ONCE, written, type Playback } from '../playback.ts';
+import type { Strike } from '../../../simulation/domain/failures/strike.ts';
+import { playStaged } from '../../../simulation/replay/play/failures/course.ts';
+import { namedAction } from '../../../simulation/replay/play/named-action.ts';
 
 export type StagedDesign = {
   name: string;
@@ -50,6 +52,17 @@ const playOn = (engine: Engine, actions: readonly TimedAction[]): boolean =>
     return runTimedAction(engine, action).ok;
   });
 
+const EMPTYING: ReadonlySet<string> = new Set(['evacuateNode', 'liveMigrate', 'shutDownHost']);
+
+/** Returns the first half of patching: the host is emptied, and shut down if machines stay on it. */
+const patchingIn = (world: World, strike: Strike) => {
+  const { orders, world: after } = playStaged(world, { strike, fault: null });
+  const end = orders.findIndex(({ name }) => !EMPTYING.has(name));
+  const first = end < 0 ? orders : orders.slice(0, end);
+  const settledAt = first.at(-1)?.name === 'shutDownHost' ? first.at(-1)!.at : (orders[end]?.at ?? after.now);
+  return { orders: first.map((it) => namedAction(world, it)), failsAt: world.now, settledAt };
+};
+
 /** Plays the case of Cost again from the state of `engine`, a minute later, which keeps the phase of its heartbeats. */
 const failureIn = (engine: Engine, origins: Scenario, outcome: FailureOutcome): Playback | null => {
   const { world } = engine;
@@ -60,9 +73,7 @@ const failureIn = (engine: Engine, origins: Scenario, outcome: FailureOutcome): 
   rehearsal.runUntil(world.now + MINUTE);
   const testbed = new Testbed(copy(rehearsal.world), { origins });
   const { orders, failsAt, settledAt } =
-    outcome.kind === 'patching'
-      ? patch(testbed, named(testbed.world, 'hosts', shown.failure.hosts[0])!).cell
-      : testbed.play(shown.failure, true);
+    outcome.kind === 'patching' ? patchingIn(testbed.world, shown.strike) : testbed.play(shown.failure, true);
   if (orders.length === 0) return null;
   const staysDown = waitsForRepair(outcome) && !overload;
   const lastAt = orders.at(-1)!.at;

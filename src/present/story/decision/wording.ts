@@ -1,5 +1,5 @@
 /** The short phrases in which the talk about a decision gives the outcomes and amounts of Cost. */
-import { noWayBackText, outcomeTimeText, FAILURE_PHRASES } from '../../../plan/cost/model/cell-text.ts';
+import { noWayBackText, outcomeTimeText, failureText } from '../../../plan/cost/model/cell-text.ts';
 import { roundedTimeText } from '../../../simulation/domain/targets/time-text.ts';
 import type { JudgedOutcome } from '../../../plan/cost/model/judge.ts';
 import { waitsForRepair } from '../../../plan/cost/model/remaining.ts';
@@ -28,9 +28,8 @@ export const spokenDowntime = (outcome: FailureOutcome): string => outcomeTimeTe
  * is told by its end, so that it does not sound worse than one that stops fewer machines for longer.
  */
 export const effectTexts = (outcome: JudgedOutcome): string[] => {
-  const { kind, downtimeMs, machines, overload, isTooFull, isTooLong } = outcome;
-  const [failure, time] = [FAILURE_PHRASES[kind], spokenDowntime(outcome)];
-  if (isTooFull && !isTooLong) return [`${failure} leaves too little reserve`];
+  const { kind, downtimeMs, machines, overload, isTooLong } = outcome;
+  const [failure, time] = [failureText(outcome), spokenDowntime(outcome)];
   if (downtimeMs === null) return [`${failure} has an unknown result`];
   if (hasNoWayBack(outcome))
     return [`${failure} leaves ${noWayBackText(outcome)}`, `${failure} leaves no way back`];
@@ -46,10 +45,10 @@ export const effectTexts = (outcome: JudgedOutcome): string[] => {
 
 /** The downtime, and the reason for a miss that the downtime does not explain. */
 export const outcomeResultText = (outcome: JudgedOutcome): string => {
-  const { isTooLong, isTooFull, losesTooMuch, lostWorkMs } = outcome;
+  const { overload, losesTooMuch, lostWorkMs } = outcome;
   if (hasNoWayBack(outcome)) return spokenDowntime(outcome);
   if (losesTooMuch) return `${spokenDowntime(outcome)}, loses ${roundedTimeText(lostWorkMs)}`;
-  return isTooFull && !isTooLong ? `${spokenDowntime(outcome)}, overfull` : spokenDowntime(outcome);
+  return overload ? `${spokenDowntime(outcome)}, overloaded` : spokenDowntime(outcome);
 };
 
 export const outcomeCellText = (outcome: JudgedOutcome): string =>

@@ -100,8 +100,8 @@ const proposalBeat = (outline: Outline, { opening }: StagedDesign): Beat => {
 
 const FAILS: Record<FailureKind, string> = {
   host: 'A host fails.',
-  switch: 'A part of the network fails.',
   storage: 'The storage fails.',
+  array: 'The storage is destroyed.',
   site: 'The site is lost.',
   patching: 'A host needs its updates.',
 };
@@ -144,11 +144,15 @@ const failureBeat = (
     outline.decision.columns[0].key === 'stay' && failure && 'The picture plays the failure on Hyper-V.',
   );
   // No slide before this one has shown the alternative of a purchase.
-  const screen = sentences(outline.isPurchase && `${name}.`, FAILS[outcome.kind]);
+  const screen = sentences(
+    outline.isPurchase && `${name}.`,
+    outcome.kind === 'host' && outcome.shown?.strike.part
+      ? 'A part of the network fails.'
+      : FAILS[outcome.kind],
+  );
   if (failure) return { screen, result: sentence, figures, say, ...failure };
   const sums = figures.map(({ label, value }) => ({ label: capitalizeFirst(label), value }));
-  const reason =
-    outcome.excess && outcome.isTooFull ? `It leaves ${outcome.excess.text}` : cause || outcome.note;
+  const reason = cause || outcome.note;
   const rows = [
     { label: 'Reason', detail: capitalizeFirst(reason ?? 'no machine depends on one part alone') },
   ];
@@ -174,7 +178,7 @@ const targetsBeat = (outline: Outline): Beat => {
     screen: targetsSentence(outline),
     table: targetsTable(outline),
     say: notes(
-      'Each time is that of the machine that waits longest, in the worst single failure of its kind. Patching means installing updates on a host.',
+      'Each time is that of the service that waits longest, in the worst single failure of its kind. Patching means installing updates on a host.',
       `Prices are compared over ${termText(decision)}.`,
       lostWorkMinutes !== null && `Our limit for lost work is ${targetText(lostWorkMinutes).toLowerCase()}.`,
       outline.targetsAssumed && 'The targets are assumed. Confirm them before signing.',

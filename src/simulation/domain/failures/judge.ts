@@ -26,7 +26,7 @@ export type ServiceHarm = {
   /** The figures are only the worse case, because they depend on something that was not entered, or that the `files` of an import lack. */
   unknown?: MissingEntry | 'files' | undefined;
   /** It runs again, but its hosts need this `share` of their processors, for the `ms` until the repair. */
-  overload?: { share: number; ms: SimMs };
+  overload?: { share: number; ms: SimMs } | undefined;
 };
 
 /** `unjudged`: the service has no target for this failure. `noCopy` is a miss, with or without targets. */

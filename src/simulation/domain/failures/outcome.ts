@@ -6,6 +6,7 @@ import type { StepRole } from './runbook.ts';
 import type { Strike, FailureKind } from './strike.ts';
 import type { MissingEntry } from '../backup/stores.ts';
 import type { EvidenceTopic } from '../import/evidence.ts';
+import type { MachineOutcome } from '../backup/outcome.ts';
 
 /** What a service waits for longest. */
 export type Wait =
@@ -97,6 +98,12 @@ export type PlayedStep = {
 
 export type CopyFate = 'survives' | 'destroyed' | 'encrypted' | 'partly' | 'unknown';
 
+/** `isStuck`: it has no copy, or in an everyday failure waits for the repair. Nobody waits for a spare domain controller. */
+export type HitMachine = Pick<MachineOutcome, 'downtimeMs' | 'by' | 'isSpare'> & {
+  name: string;
+  isStuck: boolean;
+};
+
 /** One failure, played once. `services` is in the order of the rows. */
 export type Play = {
   strike: Strike;
@@ -112,8 +119,7 @@ export type Play = {
   doubt?: { text: string; assumption?: ImportAssumption | undefined; needsFiles?: boolean };
   /** The results follow from the files of an import, which the simulated datacenter does not bear out. */
   isFromFiles?: true;
-  /** The machines that go down. null: it has no copy, or in an everyday failure waits for the repair. */
-  hit: { name: string; downtimeMs: SimMs | null }[];
+  hit: HitMachine[];
   /** Why machines wait for the repair. */
   reasons: DownReason[];
   /** No service comes back with its work, so there is nothing to practice. */

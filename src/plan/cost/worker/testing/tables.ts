@@ -40,8 +40,8 @@ export const playedIn = (scenario: Scenario, isWanted: (design: DesignCandidate)
   const isKept = (design: DesignCandidate) => design.source.kind === 'open' || isWanted(design);
   runToCompletion(comparison.list());
   for (const { id } of comparison.table.designs.filter(isKept)) {
-    const { world, origins, outcomes } = comparison.entryOf(id);
-    for (const kind of FAILURES) outcomes[kind] ??= outcomeOf({ world, origins, kind });
+    const { setup, outcomes } = comparison.entryOf(id);
+    for (const kind of FAILURES) outcomes[kind] ??= outcomeOf({ setup, kind });
   }
   const { table } = comparison;
   return { ...table, designs: table.designs.filter(isKept), isComplete: true };

@@ -92,7 +92,7 @@ export const marksOf = (table: RiskTable, strike: Strike): RiskMarks => {
     unknown: [...unknownIn(assumptions), ...madeUpIn(evidence)],
     missing: assumptions.filter(({ topic, answered }) => topic === 'missing-machines' && !answered),
     failing: [partOfStrike(strike) ?? []].flat(),
-    down: hit,
+    down: hit.map(({ name, downtimeMs, isStuck }) => ({ name, downtimeMs: isStuck ? null : downtimeMs })),
     fix:
       purchase &&
       (purchase.fix?.trial ?? { repairs: false, changes: [{ kind: purchase.kind as ChangeKind }] }),

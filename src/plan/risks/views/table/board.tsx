@@ -52,7 +52,7 @@ function Picture({
 }: Pick<Props, 'table' | 'map'> & { strike: Strike; onPart: MarkedMapProps['onChoose'] }) {
   const members = membersOf(useDatacenter((state) => state));
   const { hit } = playIn(table, strike);
-  const worst = hit.find(({ downtimeMs }) => downtimeMs === null) ?? hit.at(0);
+  const worst = hit.find(({ isStuck }) => isStuck) ?? hit.at(0);
   const shown =
     members.find(({ hosts }) => hosts.has(strike.subject!)) ??
     members.find(({ machines }) => machines.has(worst?.name ?? '')) ??

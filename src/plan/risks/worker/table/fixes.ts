@@ -6,7 +6,7 @@ import {
   isEveryday,
 } from '../../../../simulation/domain/failures/strike.ts';
 import type { CellChange, Purchase, RiskTable } from '../../model/table/table.ts';
-import { StagedSetup } from './staged-setup.ts';
+import { StagedSetup } from '../staged-setup.ts';
 import { type ProtectionKind, canEnd } from '../../../../simulation/domain/replay/changes.ts';
 import { isMiss, cellOf } from '../../../../simulation/domain/failures/judge.ts';
 import { type PricedProtection, protectionsFor } from './offers.ts';

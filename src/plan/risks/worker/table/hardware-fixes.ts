@@ -3,12 +3,12 @@ import type { Cell, Column } from '../../../../simulation/domain/failures/outcom
 import { type Change, CHANGE_KINDS, CHANGES, canEnd } from '../../../../simulation/domain/replay/changes.ts';
 import type { FailureCase, RisksJob } from '../../model/analysis.ts';
 import type { Purchase } from '../../model/table/table.ts';
-import type { StagedSetup } from './staged-setup.ts';
+import type { StagedSetup } from '../staged-setup.ts';
 import type { FixCandidate } from '../../../../simulation/domain/replay/applied-change.ts';
 import { openForCases } from '../open.ts';
 import { savedAtStart } from '../job.ts';
 import { singleCases } from '../single-cases.ts';
-import { caseOf } from './case-of.ts';
+import { caseOf } from '../case-of.ts';
 import { findRemedy } from '../remedy.ts';
 import { playOf } from '../../model/table/copies.ts';
 import { otherWeaknesses, fixFor, moreNodes } from '../../model/risk-text.ts';

@@ -1,7 +1,7 @@
 /** Plays the table of a datacenter, and then the smallest fix of each failure. */
 import type { RiskTable, TableJob } from '../../model/table/table.ts';
 import { FixFinder, withPurchase } from './fixes.ts';
-import { StagedSetup } from './staged-setup.ts';
+import { StagedSetup } from '../staged-setup.ts';
 import { moneyOf } from '../../../../simulation/domain/business-figures/figures.ts';
 import { copyRowsOf, unprotectedIn, unplacedIn } from '../../../../simulation/replay/play/failures/copies.ts';
 import { caveatsOf } from './caveats.ts';

@@ -1,6 +1,6 @@
 /** What the table of Risks calculates in a worker. */
 import type { RiskTable, TableJob } from '../../model/table/table.ts';
-import { StagedSetup } from './staged-setup.ts';
+import { StagedSetup } from '../staged-setup.ts';
 import { riskTableOf } from './table.ts';
 import type { SideFrame } from '../../../../simulation/protocol/what-if.ts';
 import { stillFrameOf } from '../../../../simulation/what-if/side-frames.ts';

@@ -132,8 +132,9 @@ export const decidedStepsIn = (
   down: ReadonlySet<VmId>,
 ): PlanAction[] => {
   const fits = memoryAtReplicas(world);
-  const isWhole = copiedIn(world, site).every((array) => !arrayFlaws(world, array).missingDisks);
-  const args = isWhole && world.sites[site!]?.failover?.endedAt !== null && siteFailoverOf(world, site);
+  const arrays = copiedIn(world, site);
+  const isWhole = arrays.every((array) => !arrayFlaws(world, array).missingDisks);
+  const args = isWhole && siteFailoverOf(world, site) && failoverFrom(world, arrays[0]);
   const waiting = new Set(replicas.filter((vm) => down.has(vm)));
   const ofReplicas = inRebuildOrder(world, waiting).flatMap((id): PlanAction | [] => {
     const vm = world.vms[id];

@@ -220,8 +220,16 @@ export const playFailure = (setting: Setting, failure: StagedFailure): Play => {
     strike,
     services: resultsOf(setting, strike, outcome, waits),
     steps,
-    hit: machines.flatMap(({ vm, downtimeMs }) =>
-      downtimeMs === 0 ? [] : { name: world.vms[vm].name, downtimeMs: stuck.has(vm) ? null : downtimeMs },
+    hit: machines.flatMap(({ vm, downtimeMs, by, isSpare }) =>
+      downtimeMs === 0
+        ? []
+        : {
+            name: world.vms[vm].name,
+            downtimeMs,
+            by,
+            isSpare,
+            isStuck: stuck.has(vm) || downtimeMs === null,
+          },
     ),
     reasons,
     withoutCopy: withoutCopy.flatMap(({ vm, unknown }) => (unknown ? [] : world.vms[vm].name)),

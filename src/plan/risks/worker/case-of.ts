@@ -1,7 +1,7 @@
 /** Finds the case of All failures that a strike stands for. */
-import type { Strike } from '../../../../simulation/domain/failures/strike.ts';
-import type { FailureCase } from '../../model/analysis.ts';
-import { partOfStrike, caseIndexOfPart } from '../../model/parts.ts';
+import type { Strike } from '../../../simulation/domain/failures/strike.ts';
+import type { FailureCase } from '../model/analysis.ts';
+import { partOfStrike, caseIndexOfPart } from '../model/parts.ts';
 
 /** The host that is patched stands for its loss, which has the same causes. Equipment has none. */
 export const caseOf = (cases: readonly FailureCase[], strike: Strike): FailureCase | undefined => {

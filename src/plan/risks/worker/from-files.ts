@@ -1,23 +1,23 @@
 /** Corrects the plays of an import where its files show more, or less, than the simulated datacenter. */
-import type { Play, ServiceResult } from '../../../../simulation/domain/failures/outcome.ts';
-import type { Assumption } from '../../../../simulation/domain/import/assumptions.ts';
-import type { Setting } from '../../../../simulation/replay/play/failures/play.ts';
-import type { Analysis, FailureCase } from '../../model/analysis.ts';
-import type { Scenario } from '../../../../simulation/domain/scenario.ts';
-import { openForCases } from '../open.ts';
-import { savedAtStart } from '../job.ts';
-import { surveyOf } from '../survey.ts';
-import type { Vm } from '../../../../simulation/domain/records/virtual-machines.ts';
-import { repairMsOf } from '../../../../simulation/replay/play/failures/everyday.ts';
-import { isServing } from '../../../../simulation/domain/machines/vm-status.ts';
-import { type VerdictInParts, verdictsInParts } from '../../model/verdicts.ts';
-import { HA_RESTART_MS } from '../../model/verdicts/on-vmware.ts';
-import { evidenceOfPart, singleLinksIn, withCauses, runsVmware } from '../imported.ts';
-import { evidenceText } from '../../model/evidence-text.ts';
-import { caseOriginOf, decidingIn } from '../../model/origins.ts';
-import { subjectText, isEveryday } from '../../../../simulation/domain/failures/strike.ts';
+import type { Play, ServiceResult } from '../../../simulation/domain/failures/outcome.ts';
+import type { Assumption } from '../../../simulation/domain/import/assumptions.ts';
+import type { Setting } from '../../../simulation/replay/play/failures/play.ts';
+import type { Analysis, FailureCase } from '../model/analysis.ts';
+import type { Scenario } from '../../../simulation/domain/scenario.ts';
+import { openForCases } from './open.ts';
+import { savedAtStart } from './job.ts';
+import { surveyOf } from './survey.ts';
+import type { Vm } from '../../../simulation/domain/records/virtual-machines.ts';
+import { repairMsOf } from '../../../simulation/replay/play/failures/everyday.ts';
+import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
+import { type VerdictInParts, verdictsInParts } from '../model/verdicts.ts';
+import { HA_RESTART_MS } from '../model/verdicts/on-vmware.ts';
+import { evidenceOfPart, singleLinksIn, withCauses, runsVmware } from './imported.ts';
+import { evidenceText } from '../model/evidence-text.ts';
+import { caseOriginOf, decidingIn } from '../model/origins.ts';
+import { subjectText, isEveryday } from '../../../simulation/domain/failures/strike.ts';
 import { caseOf } from './case-of.ts';
-import { named } from '../../../../simulation/engine/checks/names.ts';
+import { named } from '../../../simulation/engine/checks/names.ts';
 
 /** Plays the loss of each host without an administrator, on which the verdicts rest. Null unless it is an import. */
 export const hostAnalysisOf = (setup: Scenario): Analysis | null => {
@@ -61,7 +61,7 @@ const untilRepair = (
     play,
     text,
     services,
-    vms.map(({ name }) => ({ name, downtimeMs: null })),
+    vms.map(({ name }) => ({ name, downtimeMs, by: 'cluster', isStuck: true })),
   );
 };
 
@@ -92,7 +92,7 @@ const ofHost = (
     play,
     text,
     play.services.map((it) => (isWaiting(it) ? { ...it, ...restarted } : it)),
-    play.hit.map((it) => ({ ...it, downtimeMs: it.downtimeMs ?? HA_RESTART_MS })),
+    play.hit.map((it) => (it.isStuck ? { ...it, downtimeMs: HA_RESTART_MS, isStuck: false } : it)),
   );
 };
 

@@ -13,6 +13,7 @@ import { readDrill } from '../src/learn/drill/read.ts';
 import { reviewOf } from '../src/learn/drill/review.ts';
 import { playMoves } from '../src/learn/drill/play.ts';
 import { agendaFor } from '../src/learn/trainer/make-agenda.ts';
+import { pricesOf } from '../src/plan/cost/worker/fix-prices/answer.ts';
 
 const [MACHINES, SERVICES, NODES] = [400, 40, 10];
 const GB = 1_024;
@@ -65,7 +66,7 @@ const warmMs = (work: () => unknown): number => {
 };
 
 const tableMs = (setup: Scenario, withoutPurchases = true) =>
-  warmMs(() => runToCompletion(riskTableOf({ setup, withoutPurchases })));
+  warmMs(() => runToCompletion(riskTableOf({ setup, withoutPurchases }, pricesOf)));
 
 /**
  * From the click on Practice it to the drill, from Finish to the debrief of an attempt without the failovers, and from

@@ -12,7 +12,7 @@ import type * as Continuity from '../src/cli/run-continuity.ts';
 import type * as Recommend from '../src/cli/run-recommend.ts';
 import { formatCount } from '../src/lib/format/format.ts';
 import { companyFile, ordersFor, type CompanyEvent } from '../src/testing/datacenters/company.ts';
-import type * as Inquiries from '../src/plan/inventory-facts/worker/inquire.ts';
+import type * as Inquiries from '../src/plan/cost/worker/questions/inquire.ts';
 import type * as Designs from '../src/plan/cost/worker/table.ts';
 import type * as Exports from '../src/plan/cost/worker/testing/exports.ts';
 import type * as Jobs from '../src/plan/risks/worker/job.ts';
@@ -22,7 +22,7 @@ import { HOUR, MINUTE, SECOND } from '../src/simulation/domain/units.ts';
 import type * as Queries from '../src/simulation/engine/answers/queries.ts';
 import type * as Rehearsals from '../src/simulation/engine/answers/recovery/rehearsal.ts';
 import type * as Engines from '../src/simulation/engine/engine.ts';
-import type * as AtRest from '../src/plan/years/worker/at-rest.ts';
+import type * as AtRest from '../src/simulation/replay/play/repairs/at-rest.ts';
 import type * as Years from '../src/plan/years/worker/play-year.ts';
 import type * as Parser from '../src/simulation/scenario/parse.ts';
 import type * as Churn from './play-engine.ts';
@@ -70,7 +70,10 @@ const churn = (hosts: number, vms: number) => async (): Promise<Row[]> => {
 const YEARS = 100;
 
 const years = (name: string) => async (): Promise<Row[]> => {
-  const { atRest } = await moduleAt<typeof AtRest>('src/plan/years/worker/at-rest.ts');
+  const { atRest } = await moduleAt<typeof AtRest>(
+    'src/simulation/replay/play/repairs/at-rest.ts',
+    'src/plan/years/worker/at-rest.ts',
+  );
   const { playYear } = await moduleAt<typeof Years>('src/plan/years/worker/play-year.ts');
   const base = atRest(await open(name));
   const count = name === 'reference' ? 10 * YEARS : YEARS;
@@ -138,7 +141,10 @@ const plan = async (): Promise<Row[]> => {
 const designs = async (): Promise<Row[]> => {
   const { savedAtStart } = await moduleAt<typeof Jobs>('src/plan/risks/worker/job.ts');
   const { DesignComparison } = await moduleAt<typeof Designs>('src/plan/cost/worker/table.ts');
-  const { inquire } = await moduleAt<typeof Inquiries>('src/plan/inventory-facts/worker/inquire.ts');
+  const { inquire } = await moduleAt<typeof Inquiries>(
+    'src/plan/cost/worker/questions/inquire.ts',
+    'src/plan/inventory-facts/worker/inquire.ts',
+  );
   const { designOf } = await moduleAt<typeof Inventories>('src/plan/risks/worker/testing/inventories.ts');
   const { sheetOf, hostRows, machineRows } = await moduleAt<typeof Exports>(
     'src/plan/cost/worker/testing/exports.ts',

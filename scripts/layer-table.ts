@@ -18,6 +18,20 @@ export const FOLDERS: Record<string, readonly string[]> = {
   cli: [...CORE, ...PARTS, 'mocks'],
 };
 
+/** The folders of Plan, lowest first. Each may import only from those before it. */
+export const PLAN_FOLDERS = [
+  'components',
+  'inventory-facts',
+  'import',
+  'risks',
+  'runbook',
+  'cost',
+  'years',
+  'assessment',
+  'pages',
+  'index.tsx',
+];
+
 /** The only files of `app` that import a part: for the page, for the workers, and for the loader of the one file. */
 export const JOINING_FILES = [
   'src/app/parts.tsx',
@@ -52,6 +66,7 @@ export const LAYERS: Record<string, Layer> = {
     packages: ['zod', 'jsonc-parser'],
   },
   play: { paths: ['simulation/replay/play'], imports: ['engine', 'protocol', 'domain'] },
+  repairs: { paths: ['simulation/replay/play/repairs'], imports: ['engine', 'domain'] },
   conditions: { paths: ['simulation/replay/conditions'], imports: PLAYING },
   setup: { paths: ['simulation/replay/setup'], imports: ['scenario', 'engine', 'domain'] },
   timeline: { paths: ['simulation/replay/timeline'], imports: ['play', 'engine', 'protocol', 'domain'] },
@@ -63,7 +78,7 @@ export const LAYERS: Record<string, Layer> = {
   'what-if': { paths: ['simulation/what-if'], imports: ['pool', ...PLAYING] },
   worker: {
     paths: ['simulation/worker', 'learn/worker'],
-    imports: ['drill', 'files', 'timeline', 'setup', 'years', 'play', 'engine', 'protocol', 'domain'],
+    imports: ['drill', 'files', 'timeline', 'setup', 'play', 'engine', 'protocol', 'domain'],
   },
   'worker/client': { paths: ['simulation/worker/client'], imports: ['protocol', 'domain'] },
 
@@ -115,24 +130,34 @@ export const LAYERS: Record<string, Layer> = {
     imports: ['pool', 'files', 'scenario', 'tables', 'engine', 'protocol', 'domain'],
     packages: ['zod'],
   },
-  years: { paths: ['plan/years/worker'], imports: ['pool', 'play', 'engine', 'domain'] },
-  risks: { paths: ['plan/risks/worker'], imports: ['pool', 'what-if', 'years', 'setup', ...PLAYING] },
-  cost: {
-    paths: ['plan/cost/worker', 'plan/inventory-facts/worker'],
-    imports: ['pool', 'risks', 'what-if', 'years', 'inventory', 'setup', 'scenario', 'engine', 'domain'],
+  years: {
+    paths: ['plan/years/worker'],
+    imports: ['pool', 'cost', 'setup', 'repairs', 'play', 'engine', 'scenario', 'domain'],
   },
-  table: {
-    paths: ['plan/risks/worker/table'],
-    imports: ['pool', 'cost', 'risks', 'what-if', ...PLAYING],
+  risks: { paths: ['plan/risks/worker'], imports: ['pool', 'what-if', 'repairs', 'setup', ...PLAYING] },
+  cost: {
+    paths: ['plan/cost/worker'],
+    imports: [
+      'pool',
+      'risks',
+      'what-if',
+      'inventory',
+      'setup',
+      'repairs',
+      'play',
+      'scenario',
+      'engine',
+      'domain',
+    ],
   },
   assessment: {
     paths: ['plan/assessment/worker'],
-    imports: ['pool', 'cost', 'files', 'scenario', 'tables', 'domain'],
+    imports: ['pool', 'cost', 'files', 'scenario', 'tables', 'engine', 'domain'],
     packages: ['idb'],
   },
   story: {
     paths: ['present/story'],
-    imports: ['pool', 'cost', 'risks', 'files', 'conditions', ...PLAYING],
+    imports: ['pool', 'years', 'cost', 'risks', 'files', 'conditions', ...PLAYING],
     packages: ['zod'],
   },
   drill: { paths: ['learn/drill'], imports: ['conditions', ...PLAYING], packages: ['zod'] },
@@ -175,10 +200,10 @@ export const LAYERS: Record<string, Layer> = {
       'worker/client',
       'api',
       'mocks',
+      'repairs',
       'years',
       'risks',
       'cost',
-      'table',
       'assessment',
       'inventory',
       'story',
@@ -215,7 +240,6 @@ export const LAYERS: Record<string, Layer> = {
       'years',
       'risks',
       'cost',
-      'table',
       'setup',
       'inventory',
       'story',

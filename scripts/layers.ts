@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join, posix, relative, sep } from 'node:path';
 import { parseSync, Visitor } from 'vite';
-import { FOLDERS, JOINING_FILES, LAYERS, LEVELS, PARTS, TOP_FOLDERS } from './layer-table.ts';
+import { FOLDERS, JOINING_FILES, LAYERS, LEVELS, PARTS, PLAN_FOLDERS, TOP_FOLDERS } from './layer-table.ts';
 
 /** Functions whose last bit may differ between browsers, and one whose every bit does. */
 const inexact = /^(random|exp|expm1|log|log1p|log2|log10|pow|a?(sin|cos|tan)h?|atan2|hypot|cbrt)$/;
@@ -105,7 +105,7 @@ function refuseLayer(from: string, target: string): string | undefined {
   return [from, 'lib', ...LAYERS[from].imports].includes(to) ? undefined : `${from} may not import ${to}`;
 }
 
-/** Refuses an import of a higher level of the engine, and of another feature of the console. */
+/** Refuses an import of a higher level of the engine or of Plan, and of another feature of the console. */
 function refuseNeighbor(file: string, target: string): string | undefined {
   const areIn = (folder: string) => file.startsWith(folder) && target.startsWith(folder);
   const [from, to] = [partOf(file), partOf(target)];
@@ -113,7 +113,15 @@ function refuseNeighbor(file: string, target: string): string | undefined {
     return `the feature ${from} may not import the feature ${to}`;
   if (areIn('src/simulation/engine/') && levelOf(file) !== -1 && levelOf(target) > levelOf(file))
     return `${from} may not import ${to}, a level above it`;
-  return undefined;
+  return areIn('src/plan/') ? refuseInPlan(file.split('/')[2], target.split('/')[2]) : undefined;
+}
+
+function refuseInPlan(from: string, to: string): string | undefined {
+  const unknown = [from, to].find((it) => !PLAN_FOLDERS.includes(it));
+  if (unknown) return `plan/${unknown} has no place among the folders of Plan`;
+  return PLAN_FOLDERS.indexOf(to) > PLAN_FOLDERS.indexOf(from)
+    ? `plan/${from} may not import plan/${to}, which is above it`
+    : undefined;
 }
 
 /** Returns -1 for a file in a folder that no list names. */

@@ -1,4 +1,3 @@
-import { planCost } from '../../src/plan/cost/worker/client.ts';
 import { readFileSync } from 'node:fs';
 import type { ProblemDocument } from '../../src/api/contract/problem.ts';
 import { connectLink, type Link } from '../../src/simulation/worker/client/link.ts';
@@ -13,6 +12,7 @@ import { createLab } from '../../src/simulation/worker/testing/lab.ts';
 import { createApiFetch } from '../handlers.ts';
 import type { ApiEnvironment } from '../http/resolver.ts';
 import { fiveHosts } from './datacenter.ts';
+import { planCost } from '../../src/plan/years/worker/averages/client.ts';
 
 export type Sent = {
   body?: unknown;

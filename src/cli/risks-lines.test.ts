@@ -3,7 +3,7 @@ import type { Analysis } from '../plan/risks/model/analysis.ts';
 import type { FixCandidate } from '../simulation/domain/replay/applied-change.ts';
 import { footnotesOf } from '../plan/risks/model/footnotes.ts';
 import { originText } from '../plan/risks/model/origins.ts';
-import { questionsOf } from '../plan/inventory-facts/model/in-risks.ts';
+import { questionsOf } from '../plan/risks/model/in-risks.ts';
 import { clusterSummaries } from '../plan/risks/model/summary.ts';
 import { fixFor, otherWeaknesses, groupedRisks } from '../plan/risks/model/risk-text.ts';
 import { savedAtStart } from '../plan/risks/worker/job.ts';

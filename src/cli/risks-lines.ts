@@ -15,7 +15,7 @@ import {
 } from '../plan/risks/model/headline.ts';
 import { marginsOf } from '../plan/risks/model/margin.ts';
 import { caseOriginOf, originText } from '../plan/risks/model/origins.ts';
-import { questionsOf } from '../plan/inventory-facts/model/in-risks.ts';
+import { questionsOf } from '../plan/risks/model/in-risks.ts';
 import { fixScriptOf } from '../plan/risks/model/script.ts';
 import {
   caseTitle,

@@ -8,8 +8,8 @@ import type { DesignColumn, Recommendation } from '../plan/cost/model/recommend.
 import { PRESETS, TARGET_ROW_LABELS, TARGET_ROWS } from '../simulation/domain/targets/targets.ts';
 import { decisionOf, columnStatusText, costVerdictOf, type Decision } from '../plan/cost/model/text.ts';
 import { targetsIn } from '../simulation/engine/business/figures/targets.ts';
-import { priceRangeText } from '../plan/inventory-facts/model/text.ts';
-import { inquire } from '../plan/inventory-facts/worker/inquire.ts';
+import { priceRangeText } from '../plan/cost/model/questions/text.ts';
+import { inquire } from '../plan/cost/worker/questions/inquire.ts';
 import { decide, outcomeOf } from '../plan/cost/worker/search.ts';
 import { playFailuresIn } from '../plan/cost/worker/client.ts';
 import { DesignComparison } from '../plan/cost/worker/table.ts';

@@ -1,11 +1,11 @@
 /** What Plan adds to the window. Each piece is loaded when it is first needed. */
 import type { DialogRows, Slots } from '../console/routing/slots.ts';
 import { lazyComponent } from '../console/ui/loading/lazy.tsx';
-import type { PlanDialog } from './import/import-dialog.ts';
+import type { PlanDialog } from './pages/import-dialog.ts';
 
 export type { PlanDialog };
 
-const Import = lazyComponent(async () => (await import('./import/import.tsx')).Import);
+const Import = lazyComponent(async () => (await import('./pages/import.tsx')).Import);
 
 export const planDialogs: DialogRows<PlanDialog> = {
   import: {
@@ -18,18 +18,18 @@ export const planDialogs: DialogRows<PlanDialog> = {
 
 export const plan: Slots<PlanDialog> = {
   views: {
-    'weak-points': lazyComponent(async () => (await import('./risks/risks.tsx')).Risks),
-    continuity: lazyComponent(async () => (await import('./runbook/runbook.tsx')).Runbook),
-    cost: lazyComponent(async () => (await import('./cost/cost.tsx')).Cost),
-    assessment: lazyComponent(async () => (await import('./assessment/assessment.tsx')).Assessment),
+    'weak-points': lazyComponent(async () => (await import('./pages/risks.tsx')).Risks),
+    continuity: lazyComponent(async () => (await import('./pages/runbook.tsx')).Runbook),
+    cost: lazyComponent(async () => (await import('./pages/cost.tsx')).Cost),
+    assessment: lazyComponent(async () => (await import('./pages/assessment.tsx')).Assessment),
   },
   importDialog: { kind: 'import' },
   reportSections: {
-    risks: lazyComponent(async () => (await import('./risks/risks.tsx')).RisksInReport),
-    cost: lazyComponent(async () => (await import('./cost/decision.tsx')).DecisionView),
-    continuity: lazyComponent(async () => (await import('./runbook/in-report.tsx')).ContinuityInReport),
+    risks: lazyComponent(async () => (await import('./pages/risks.tsx')).RisksInReport),
+    cost: lazyComponent(async () => (await import('./pages/decision.tsx')).DecisionView),
+    continuity: lazyComponent(async () => (await import('./pages/in-report.tsx')).ContinuityInReport),
   },
-  Background: lazyComponent(async () => (await import('./import/lost-import.ts')).LostImport),
-  readContent: async (content) => (await import('./import/incoming.tsx')).readInventory(content),
-  planCost: async (state) => (await import('./cost/worker/client.ts')).planCost(state),
+  Background: lazyComponent(async () => (await import('./pages/lost-import.ts')).LostImport),
+  readContent: async (content) => (await import('./pages/incoming.tsx')).readInventory(content),
+  planCost: async (state) => (await import('./years/worker/averages/client.ts')).planCost(state),
 };

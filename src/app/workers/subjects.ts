@@ -10,10 +10,16 @@ export const SUBJECTS: Subjects = {
   risks: async () => (await import('../../plan/risks/worker/tasks.ts')).createRiskTasks(),
   watch: async () => (await import('../../plan/risks/worker/watch/tasks.ts')).createWatchTasks(),
   cost: async () => (await import('../../plan/cost/worker/tasks.ts')).costTasks,
-  table: async () => (await import('../../plan/risks/worker/table/tasks.ts')).tableTasks,
+  table: async () => {
+    const [{ createTableTasks }, { pricesOf }] = await Promise.all([
+      import('../../plan/risks/worker/table/tasks.ts'),
+      import('../../plan/cost/worker/fix-prices/answer.ts'),
+    ]);
+    return createTableTasks(pricesOf);
+  },
   watchTable: async () => (await import('../../plan/risks/worker/table/watch/tasks.ts')).createWatchTasks(),
-  averages: async () => (await import('../../plan/cost/worker/averages/tasks.ts')).averageTasks,
-  facts: async () => (await import('../../plan/inventory-facts/worker/tasks.ts')).factTasks,
+  averages: async () => (await import('../../plan/years/worker/averages/tasks.ts')).averageTasks,
+  facts: async () => (await import('../../plan/cost/worker/questions/tasks.ts')).factTasks,
   years: async () => (await import('../../plan/years/worker/tasks.ts')).createYearTasks(),
   inventory: async () => (await import('../../plan/import/inventory/tasks.ts')).inventoryTasks,
   assessment: async () => (await import('../../plan/assessment/worker/tasks.ts')).assessmentTasks,
@@ -22,7 +28,7 @@ export const SUBJECTS: Subjects = {
 };
 
 export const ADDITIONS: WorkerAdditions = {
-  loadRepair: async () => (await import('../../plan/years/worker/at-rest.ts')).repairedForm,
+  loadRepair: async () => (await import('../../simulation/replay/play/repairs/at-rest.ts')).repairedForm,
   loadDrills: () => import('../../learn/worker/drill/controller.ts'),
 };
 

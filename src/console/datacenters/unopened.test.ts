@@ -8,7 +8,7 @@ import { datacenterOf } from '../../learn/lesson/testing/learner.ts';
 import type { MemoryDisk } from '../../simulation/worker/testing/memory-journal.ts';
 import { parts } from '../../simulation/worker/testing/parts.ts';
 import { createProfile, openTab, sample, type Tab } from './testing/browser.ts';
-import { createAppliedChanges } from '../../plan/risks/applied-changes.ts';
+import { createAppliedChanges } from '../../plan/pages/applied-changes.ts';
 
 afterEach(() => vi.unstubAllGlobals());
 

@@ -7,7 +7,7 @@ import { ratesOf } from '../../simulation/domain/business-figures/figures.ts';
 import { moneyIn } from '../../simulation/engine/business/figures/figures.ts';
 import { createEngine } from '../../simulation/engine/engine.ts';
 import type { World } from '../../simulation/engine/kernel/world.ts';
-import { yearlyPriceIn } from '../../plan/cost/worker/averages/plan.ts';
+import { yearlyPriceIn } from '../../plan/years/worker/averages/plan.ts';
 import { worstOfRecovery } from '../../plan/risks/model/recovery.ts';
 import { oftenText, type BoardWithFinding } from './boards.ts';
 import { spokenTime } from './figures.ts';

@@ -8,7 +8,7 @@ import type { Scenario } from '../../simulation/domain/scenario.ts';
 import { createEngine } from '../../simulation/engine/engine.ts';
 import { runTimedAction } from '../../simulation/engine/wiring/by-name.ts';
 import { sumOf } from '../../lib/format/numbers.ts';
-import { planIn } from '../../plan/cost/worker/averages/plan.ts';
+import { planIn } from '../../plan/years/worker/averages/plan.ts';
 import { BOARDS_OF_PLAN, compared } from './boards.ts';
 import { played, playedAsReleased } from './testing/files.ts';
 import { withBackup } from './rebuild.ts';

@@ -2,7 +2,7 @@
  * The figures that need the planner or another datacenter, and the texts that may name any figure. They are calculated only
  * while a story is played ahead. The stage shows their results, and so loads neither the planner nor the reader of files.
  */
-import { billIn, planIn, yearlyPriceIn } from '../../plan/cost/worker/averages/plan.ts';
+import { billIn, planIn, yearlyPriceIn } from '../../plan/years/worker/averages/plan.ts';
 import { hoursLostIn } from '../../plan/cost/worker/hours-lost.ts';
 import { rough } from '../../simulation/domain/business-figures/amount-text.ts';
 import type { Vm } from '../../simulation/domain/records/virtual-machines.ts';

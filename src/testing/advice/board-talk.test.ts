@@ -4,7 +4,7 @@ import { basisOf, FIGURE_NAMES, FIGURES } from '../../simulation/domain/business
 import { rivalsIn } from '../../simulation/domain/business-figures/plan-text.ts';
 import { averageAt, closingAt } from '../../simulation/domain/replay/insurance.ts';
 import { PRESETS } from '../../simulation/domain/targets/targets.ts';
-import { planIn } from '../../plan/cost/worker/averages/plan.ts';
+import { planIn } from '../../plan/years/worker/averages/plan.ts';
 import { decide } from '../../plan/cost/worker/search.ts';
 import { DesignComparison } from '../../plan/cost/worker/table.ts';
 import { openStory } from '../../present/story/open.ts';

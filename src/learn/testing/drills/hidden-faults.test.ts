@@ -21,7 +21,6 @@ import { currentProblems } from '../../../console/view-models/problems/problems.
 import { heartbeatText } from '../../../console/features/virtual-machines/details/guest-heartbeat.ts';
 import type { Answer } from '../../../simulation/protocol/queries.ts';
 import { readState } from '../../../simulation/protocol/saved.ts';
-import { planCost } from '../../../plan/cost/worker/client.ts';
 import {
   applyFrames,
   createDatacenterStore,
@@ -37,6 +36,7 @@ import { REDACTOR } from '../../worker/redaction/redactor.ts';
 import { redactWarnings } from '../../worker/redaction/warnings.ts';
 import { ALL_OFFERS } from '../../../testing/actions/all-offers.ts';
 import { openRedactedLab, scenarioWith, stateOf } from './redacted-lab.ts';
+import { planCost } from '../../../plan/years/worker/averages/client.ts';
 
 /** What an administrator reads in Windows and Virtual Machine Manager. */
 const visibleIn = (state: DatacenterState) => {

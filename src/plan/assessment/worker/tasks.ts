@@ -1,5 +1,5 @@
 /** Reads a table of physical servers and assesses them. */
-import { consolidationPriceOf, hostsTotalOf } from '../../cost/worker/bill/consolidation.ts';
+import { consolidationPriceOf, hostsTotalOf } from './consolidation.ts';
 import { assess } from '../model/assessment.ts';
 import { NO_NAMES } from '../../../simulation/domain/import/names-in-files.ts';
 import type { ProposedCluster, HostChoice } from '../model/clusters.ts';

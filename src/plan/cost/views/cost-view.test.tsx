@@ -4,10 +4,11 @@ import type { ApiFetch } from '../../../api/client/call.ts';
 import { ClientProvider } from '../../../console/api-hooks/client.tsx';
 import { datacenter } from '../../../simulation/engine/testing/datacenters.ts';
 import { LIVE } from '../../../simulation/protocol/frames.ts';
-import { findQuestions, planCost, playDesigns, jobOfDesign } from '../worker/client.ts';
+import { findQuestions, playDesigns, jobOfDesign } from '../worker/client.ts';
 import { savedOf } from '../../risks/worker/job.ts';
 import { openConsole } from '../../../console/features/faults/testing/console.tsx';
 import { CostView } from './cost-view.tsx';
+import { planCost } from '../../years/worker/averages/client.ts';
 
 afterEach(cleanup);
 

@@ -4,7 +4,6 @@
  */
 import { useState, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
-import type { AnsweringTools } from '../../inventory-facts/views/use-answering.ts';
 import { useDesigns } from './use-designs.ts';
 import type { FigureName } from '../../../simulation/domain/business-figures/money.ts';
 import { clusterTable } from '../model/cluster-text.ts';
@@ -15,7 +14,7 @@ import { Button } from '../../../console/ui/controls/button.tsx';
 import { useIsColumn } from '../../../console/ui/layout/column.ts';
 import type { ViewProps } from '../../../console/ui/layout/view-props.ts';
 import type { Action } from '../../../console/ui/menus/action.ts';
-import { DesignTable, type DesignControls } from '../../components/design-table/design-table.tsx';
+import { DesignTable, type DesignControls } from './design-table/design-table.tsx';
 import { Folds, type Fold } from '../../components/plan-page/folds.tsx';
 import { useImportAgain } from '../../components/plan-page/import-again.ts';
 import { PlanPage } from '../../components/plan-page/plan-page.tsx';
@@ -37,6 +36,7 @@ import { useAsking, type Asking } from './use-asking.ts';
 import { useDesignAction, type OpenDesign } from './use-design-action.ts';
 import { Verdict } from './verdict.tsx';
 import type { PlayAverages } from './with-averages.tsx';
+import type { AnsweringTools } from './use-inquiry.ts';
 import './cost.css';
 
 type InjectedProps = {

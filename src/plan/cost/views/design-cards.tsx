@@ -2,13 +2,8 @@
 import { TARGET_LABELS } from '../../../simulation/domain/targets/stored-targets.ts';
 import type { DesignColumn, Recommendation } from '../model/recommend.ts';
 import { TARGET_ROW_LABELS, TARGET_ROWS, FIRST_TARGETS } from '../../../simulation/domain/targets/targets.ts';
-import {
-  DesignName,
-  DesignPrice,
-  DesignResult,
-  priceLabel,
-} from '../../components/design-table/design-parts.tsx';
-import type { DesignControls } from '../../components/design-table/design-table.tsx';
+import { DesignName, DesignPrice, DesignResult, priceLabel } from './design-table/design-parts.tsx';
+import type { DesignControls } from './design-table/design-table.tsx';
 
 type CardsProps = { decision: Recommendation; controls: DesignControls };
 

@@ -5,7 +5,7 @@ import type { Recommendation } from '../model/recommend.ts';
 import { BILL_LINE_LABELS } from '../model/bill-items.ts';
 import type { Bill } from '../model/table.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
-import { priceLabel } from '../../components/design-table/design-parts.tsx';
+import { priceLabel } from './design-table/design-parts.tsx';
 import { FigureTable, type FigureRow } from './figure-table.tsx';
 
 export function Bills({ decision }: { decision: Recommendation }) {

@@ -1,6 +1,6 @@
 /** The three places for Cost's questions. A question keeps its place, so that none moves under the pointer. */
 import type { Answer, Answers } from '../../inventory-facts/model/fact.ts';
-import type { CostQuestion, Inquiry } from '../../inventory-facts/model/inquiry.ts';
+import type { CostQuestion, Inquiry } from '../model/questions/inquiry.ts';
 
 const MAX_SLOTS = 3;
 

@@ -8,7 +8,7 @@ import { ClientProvider } from '../../../console/api-hooks/client.tsx';
 import type { GiveAnswers } from '../../inventory-facts/views/use-answering.ts';
 import { PRESETS } from '../../../simulation/domain/targets/targets.ts';
 import { renewalFact, type Fact, type OptionFact } from '../../inventory-facts/model/fact.ts';
-import type { CostQuestion, FindQuestions, Inquiry } from '../../inventory-facts/model/inquiry.ts';
+import type { CostQuestion, FindQuestions, Inquiry } from '../model/questions/inquiry.ts';
 import { datacenter } from '../../../simulation/engine/testing/datacenters.ts';
 import { LIVE } from '../../../simulation/protocol/frames.ts';
 import { openConsole } from '../../../console/features/faults/testing/console.tsx';

@@ -2,8 +2,8 @@
 import { useEffect, useId, useRef, useState, type FormEvent } from 'react';
 import { readTypedFigure } from '../../inventory-facts/views/read-figure.ts';
 import { RENEWAL, type Answer } from '../../inventory-facts/model/fact.ts';
-import type { FigureQuestion, OptionQuestion } from '../../inventory-facts/model/inquiry.ts';
-import { answeredFigureText } from '../../inventory-facts/model/text.ts';
+import type { FigureQuestion, OptionQuestion } from '../model/questions/inquiry.ts';
+import { answeredFigureText } from '../model/questions/text.ts';
 import { formatCount } from '../../../lib/format/format.ts';
 import { Button } from '../../../console/ui/controls/button.tsx';
 import { FormProblem } from '../../../console/ui/controls/form-row.tsx';

@@ -7,7 +7,7 @@ import { useRunAction } from '../../../console/api-hooks/run-action.tsx';
 import type { Designs } from './use-designs.ts';
 import { useAnswering, type GiveAnswers } from '../../inventory-facts/views/use-answering.ts';
 import { RENEWAL, type Answers } from '../../inventory-facts/model/fact.ts';
-import type { Inquiry } from '../../inventory-facts/model/inquiry.ts';
+import type { Inquiry } from '../model/questions/inquiry.ts';
 import { useDatacenter } from '../../../console/store/hooks.tsx';
 import { useNotify } from '../../../console/ui/layout/notices.tsx';
 import { isCompared, type ComparedDesigns } from './compared.ts';

@@ -5,31 +5,19 @@
  */
 import { useQuery } from '@tanstack/react-query';
 import { useEffect, useMemo, useSyncExternalStore } from 'react';
-import type { View } from '../../../api/contract/query.ts';
 import type { OwnMoney } from '../../../simulation/domain/business-figures/money.ts';
 import { recommend, type Requirements } from '../model/recommend.ts';
 import type { DesignTable, PlayDesigns } from '../model/table.ts';
-import type { FindQuestions } from '../../inventory-facts/model/inquiry.ts';
+import type { FindQuestions } from '../model/questions/inquiry.ts';
 import type { RisksJob } from '../../risks/model/analysis.ts';
 import { Audience } from '../../../lib/browser/audience.ts';
 import type { DatacenterState, DatacenterStore } from '../../../console/store/datacenter-store.ts';
 import { useDatacenter, useStoreToSubscribe } from '../../../console/store/hooks.tsx';
-import { call, type ApiFetch } from '../../../api/client/call.ts';
 import { DESIGN, stampOf, useIsCurrent, type Stamp } from '../../../console/api-hooks/basis.ts';
 import { useClient } from '../../../console/api-hooks/client.tsx';
 import { useAnswer } from '../../../console/api-hooks/use-current.ts';
-import { useInquiry } from '../../inventory-facts/views/use-inquiry.ts';
-
-type RequestContext = { apiFetch: ApiFetch; view: View };
-
-export const fetchJob = async (
-  { apiFetch, view }: RequestContext,
-  signal?: AbortSignal,
-): Promise<RisksJob> => {
-  const saved = await call(apiFetch, 'savedDatacenter', { query: { state: 'with' }, view, signal });
-  // The contract describes a saved datacenter only as an object.
-  return { saved: saved as RisksJob['saved'] };
-};
+import { useInquiry } from './use-inquiry.ts';
+import { fetchJob } from '../../risks/views/fetch-job.ts';
 
 type Action = { name: string; args: object };
 

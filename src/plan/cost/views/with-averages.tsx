@@ -6,7 +6,6 @@ import { useQuery } from '@tanstack/react-query';
 import { useEffect, useState, type ReactNode } from 'react';
 import { useClient } from '../../../console/api-hooks/client.tsx';
 import { DESIGN } from '../../../console/api-hooks/basis.ts';
-import { fetchJob } from './use-designs.ts';
 import {
   planningProgressText,
   type PlanText,
@@ -24,6 +23,7 @@ import { Audience } from '../../../lib/browser/audience.ts';
 import { useDatacenter } from '../../../console/store/hooks.tsx';
 import { Button } from '../../../console/ui/controls/button.tsx';
 import { ProgressBar } from '../../../console/ui/controls/progress-bar.tsx';
+import { fetchJob } from '../../risks/views/fetch-job.ts';
 
 /**
  * Calculates the averages of the design `source` for the datacenter in `job`, or of that datacenter itself if `source`

@@ -1,20 +1,17 @@
 /** Runs the tasks of Cost in the pool. */
 import type { DesignTable, FailureOutcome, PlayDesigns, DesignSource } from '../model/table.ts';
-import type { FindQuestions } from '../../inventory-facts/model/inquiry.ts';
-import type { PlanCost } from '../../../simulation/domain/business-figures/planning.ts';
+import type { FindQuestions } from '../model/questions/inquiry.ts';
 import type { RisksJob } from '../../risks/model/analysis.ts';
 import type { PriceRequest } from '../../risks/model/prices.ts';
 import type { Pool } from '../../../lib/workers/pool.ts';
 import { forEachIn } from '../../../lib/workers/share-out.ts';
 import { asking } from '../../../lib/workers/shared-pool.ts';
-import type { averageTasks } from './averages/tasks.ts';
-import type { factTasks } from '../../inventory-facts/worker/tasks.ts';
+import type { factTasks } from './questions/tasks.ts';
 import type { FailureRun } from './search.ts';
 import type { costTasks, DesignTableUpdate } from './tasks.ts';
 
 export const askCost = asking<typeof costTasks>('cost');
 export const askFacts = asking<typeof factTasks>('facts');
-const askAverages = asking<typeof averageTasks>('averages');
 
 const withNews = (
   known: DesignTable | null,
@@ -53,5 +50,3 @@ export const jobOfDesign = (job: RisksJob, source: DesignSource) => askCost('job
 export const requestPrices = (request: PriceRequest) => askCost('pricesOf', [request]);
 
 export const findQuestions: FindQuestions = (job, watch) => askFacts('findQuestions', [job], watch);
-
-export const planCost: PlanCost = (state, watch) => askAverages('plan', [state, watch?.isAlone], watch);

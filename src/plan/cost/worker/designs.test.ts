@@ -12,7 +12,7 @@ import { buildWorld } from '../../../simulation/engine/build.ts';
 import { createEngine } from '../../../simulation/engine/engine.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 import { parseScenario } from '../../../simulation/scenario/parse.ts';
-import { planIn, planning } from './averages/plan.ts';
+import { planIn, planning } from '../../years/worker/averages/plan.ts';
 import { savedAtStart, savedOf } from '../../risks/worker/job.ts';
 import { designOf } from '../../risks/worker/testing/inventories.ts';
 import { alike, measured, type MeasuredCluster } from '../../risks/worker/testing/measured.ts';
@@ -106,7 +106,7 @@ describe('an import from VMware', () => {
 
   it('given three hosts at 90 %, then two are overloaded, and the same hosts get two more to stay below 75 %', async () => {
     const { yours, columns } = await proposalFor(await imported(cluster('Main', 90)));
-    expect(yours.design.outcomes.host!.overload).toBeCloseTo(1.35);
+    expect(yours.design.outcomes.host!.overload!.share).toBeCloseTo(1.35);
     expect(columns[1]).toMatchObject({ missed: [], design: { hosts: 5 } });
   });
 

@@ -3,12 +3,12 @@ import { MISSING_NOTES } from './read-play.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import type { Vm } from '../../../simulation/domain/records/virtual-machines.ts';
 import { areBackupsUnknown } from '../../../simulation/engine/hardware/stores.ts';
-import { freshestStoreOf, backupIntervalMs } from '../../years/worker/lost-data.ts';
 import { figureMs } from '../../../simulation/domain/business-figures/figures.ts';
 import { figuresIn } from '../../../simulation/engine/business/figures/figures.ts';
 import { backupMB } from '../../../simulation/engine/manage/backup/work.ts';
 import { SECOND } from '../../../simulation/domain/units.ts';
 import { hoursLostIn } from './hours-lost.ts';
+import { freshestStoreOf, backupIntervalMs } from './backup-interval.ts';
 
 /**
  * An import simulates the local disks of a cluster's node on an array, so they cannot be destroyed alone. Their recovery

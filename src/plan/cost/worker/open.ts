@@ -9,7 +9,7 @@ import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { needsRepair } from '../../risks/worker/setup.ts';
 import { savedAtStart, savedOf } from '../../risks/worker/job.ts';
 import { openForAnalysis } from '../../risks/worker/open.ts';
-import { atRest } from '../../years/worker/at-rest.ts';
+import { atRest } from '../../../simulation/replay/play/repairs/at-rest.ts';
 import { appliedWithQuote } from './applied/answer.ts';
 import { setupOf } from '../../../simulation/replay/setup/setup-of.ts';
 

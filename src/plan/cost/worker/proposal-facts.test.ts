@@ -10,7 +10,7 @@ import { csv, designOf } from '../../risks/worker/testing/inventories.ts';
 import { pricedIn, playedIn } from './testing/tables.ts';
 import { sum } from '../../../lib/format/numbers.ts';
 import { columnStatusText } from '../model/text.ts';
-import { answerableWithoutFiles } from '../../inventory-facts/worker/without-files.ts';
+import { answerableWithoutFiles } from './questions/without-files.ts';
 import { askedKeys, withQuestions, hostRows, orderIn, sheetOf, proposalFor } from './testing/exports.ts';
 
 const [HOSTS, GB] = [['HV1', 'HV2'], 2 ** 30];

@@ -10,7 +10,7 @@ import { alike, measured } from '../../risks/worker/testing/measured.ts';
 import { designTableIn } from './table.ts';
 import { listedIn, pricedIn, playedIn } from './testing/tables.ts';
 import { otherPlatform } from '../model/platforms.ts';
-import { aboutRenewal } from '../../inventory-facts/worker/renewal.ts';
+import { aboutRenewal } from './questions/renewal.ts';
 import { proposalFor } from './testing/exports.ts';
 
 const WISHES = { targets: PRESETS.standard.targets, alreadyOwned: true, keepsStorage: false };

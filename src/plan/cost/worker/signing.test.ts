@@ -14,12 +14,11 @@ import { revised } from '../../risks/worker/fixes.ts';
 import { importedIn } from '../../risks/worker/imported.ts';
 import { singlesOf } from '../../risks/worker/testing/analyze.ts';
 import { designOf } from '../../risks/worker/testing/inventories.ts';
-import { Testbed } from '../../risks/worker/testbed.ts';
 import { runToCompletion } from '../../../lib/slices.ts';
 import { named } from '../../../simulation/engine/checks/names.ts';
 import { savedAtStart } from '../../risks/worker/job.ts';
 import { openForAnalysis } from '../../risks/worker/open.ts';
-import { answerableWithoutFiles } from '../../inventory-facts/worker/without-files.ts';
+import { answerableWithoutFiles } from './questions/without-files.ts';
 import { exceededIn, usageOf } from './limits.ts';
 import { machinesIn } from './machines.ts';
 import { jobOf } from './open.ts';
@@ -56,7 +55,7 @@ describe('what the files say is read', () => {
       'Avg. CPU load [%]': 70,
     }));
     const { yours, recommended } = await proposalFor(await imported(machineRows(6, 2), hosts));
-    expect(yours.cells.host!.overload).toBeCloseTo(1.4);
+    expect(yours.cells.host!.overload!.share).toBeCloseTo(1.4);
     expect(recommended!.design.clusters![0].margin!.processors.share).toBeLessThanOrEqual(0.75);
   });
 
@@ -290,12 +289,11 @@ describe('one standard and one builder', () => {
     ['5 virtual processors a thread', { CPUs: 40 }, {}],
     ['86 % of memory', { Memory: 36_864 }, {}],
   ])(
-    'given that a failure leaves an owned host at %s, then it misses the limit of a new one',
+    'given that a failure leaves an owned host at %s, then the limit of a new one is only a note',
     async (note, machine, host) => {
       const result = await proposalFor(await imported(machineRows(6, 2, machine), hostRows(2, host)));
       const { status, excess, assumed } = result.yours.cells.host!;
-      expect([status, excess!.note.replace(/\s/, ' '), assumed]).toEqual(['missed', note, []]);
-      expect(result.recommended!.cells.host!.excess).toBeUndefined();
+      expect([status, excess!.note.replace(/\s/, ' '), assumed]).toEqual(['met', note, []]);
       expect(result.columns[1].missed).toEqual([]);
     },
   );

@@ -1,13 +1,10 @@
 /** Gives answers about an import to the open datacenter, and reports a failure. */
 import type { Answers } from '../model/fact.ts';
-import type { FindQuestions } from '../model/inquiry.ts';
 import { useReadOnly } from '../../../console/store/selectors/rows.ts';
 import { useReplacement } from '../../../console/api-hooks/commands.ts';
 
 /** Opens the datacenter with these answers, and returns its run. Rejects with the reason if nothing was changed. */
 export type GiveAnswers = (answers: Answers) => Promise<{ run: number }>;
-
-export type AnsweringTools = { findQuestions: FindQuestions; giveAnswers: GiveAnswers };
 
 type Notify = (notice: { kind: 'error'; title: string; text: string }) => void;
 

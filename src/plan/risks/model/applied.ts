@@ -1,7 +1,7 @@
 /** The texts for the changes and answers that were applied to a datacenter. */
 import type { Survey } from './analysis.ts';
 import { isTried, type AppliedChange } from '../../../simulation/domain/replay/applied-change.ts';
-import { questionText } from '../../inventory-facts/model/in-risks.ts';
+import { questionText } from './in-risks.ts';
 import { fixCandidateText } from './risk-text.ts';
 
 export const triedText = ({ fixes = [], edited, ...rest }: AppliedChange): string =>

@@ -5,7 +5,7 @@
 import { sentences } from '../../../simulation/domain/diagnosis/wording.ts';
 import { listed } from '../../../simulation/domain/text/listed.ts';
 import type { Analysis, Survey, Risk } from './analysis.ts';
-import { isMadeUp } from '../../inventory-facts/model/in-risks.ts';
+import { isMadeUp } from './in-risks.ts';
 import { anyOf, stayDownText } from './text.ts';
 
 type Footnote = 'two-hosts' | 'three-nodes' | 'answered';

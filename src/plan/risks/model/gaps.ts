@@ -6,7 +6,7 @@ import type { ImportEvidence, EvidenceTopic } from '../../../simulation/domain/i
 import { listed } from '../../../simulation/domain/text/listed.ts';
 import type { Analysis } from './analysis.ts';
 import { appliesToCluster, decidingIn, evidenceOf } from './origins.ts';
-import { COLLECT_AGAIN, doubtText, hintText } from '../../inventory-facts/model/in-risks.ts';
+import { COLLECT_AGAIN, doubtText, hintText } from './in-risks.ts';
 
 export type VerdictScope = {
   analysis: Analysis;

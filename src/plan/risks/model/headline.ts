@@ -13,7 +13,7 @@ import {
 } from './analysis.ts';
 import { hostVerdictOf, hostVerdictText, partlyPlayedText } from './host-verdict.ts';
 import { caseOriginOf } from './origins.ts';
-import { isMadeUp } from '../../inventory-facts/model/in-risks.ts';
+import { isMadeUp } from './in-risks.ts';
 import { lostDisksText, anyOf, machinesCount } from './text.ts';
 import { changedText, verdictsOf, verdictText } from './verdicts.ts';
 import { losesAnything } from '../../../simulation/domain/array-replication/loss.ts';

@@ -18,6 +18,8 @@ export type FixValue = { currency: string; years: number; price: number; caveats
 /** Parallel to the `trials` of the request; null for a candidate that cannot be priced. */
 export type Prices = (FixValue | null)[];
 
+export type PriceFixes = (request: PriceRequest) => Prices;
+
 export type RequestPrices = (question: PriceRequest) => Promise<Prices>;
 
 /** Returns all fix candidates that the page offers, as far as they are known. */

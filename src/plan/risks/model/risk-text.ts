@@ -14,7 +14,7 @@ import type { Fix, FixCandidate } from '../../../simulation/domain/replay/applie
 import { isSingle } from './analysis.ts';
 import { evidenceFixText } from './evidence-text.ts';
 import { footnoteOf } from './footnotes.ts';
-import { isMadeUp, questionText } from '../../inventory-facts/model/in-risks.ts';
+import { isMadeUp, questionText } from './in-risks.ts';
 import {
   anyOf,
   downedApplicationText,

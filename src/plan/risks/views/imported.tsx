@@ -6,7 +6,7 @@ import type { Analysis } from '../model/analysis.ts';
 import type { FixCandidate } from '../../../simulation/domain/replay/applied-change.ts';
 import { evidenceText, evidenceFixText } from '../model/evidence-text.ts';
 import { isOverloaded } from '../model/margin.ts';
-import { questionsOf, type OpenQuestion } from '../../inventory-facts/model/in-risks.ts';
+import { questionsOf, type OpenQuestion } from '../model/in-risks.ts';
 import { fixScriptOf } from '../model/script.ts';
 import type { ClusterSummary, VerdictLine } from '../model/summary.ts';
 import { fixFor, otherWeaknesses } from '../model/risk-text.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { checksOf } from '../model/checks.ts';
 import { marginsOf } from '../model/margin.ts';
-import { questionsOf } from '../../inventory-facts/model/in-risks.ts';
+import { questionsOf } from '../model/in-risks.ts';
 import { verdictsSummary } from '../model/summary.ts';
 import { verdictsOf } from '../model/verdicts.ts';
 import { collected, csv, importOf, wholeExport } from './testing/inventories.ts';

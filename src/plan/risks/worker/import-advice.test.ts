@@ -4,7 +4,7 @@ import type { Analysis } from '../model/analysis.ts';
 import { checksOf } from '../model/checks.ts';
 import { risksHeadlineOf, restOfHeadline } from '../model/headline.ts';
 import { marginsOf } from '../model/margin.ts';
-import { questionsOf } from '../../inventory-facts/model/in-risks.ts';
+import { questionsOf } from '../model/in-risks.ts';
 import { verdictsSummary } from '../model/summary.ts';
 import { verdictsOf } from '../model/verdicts.ts';
 import { fixFor, otherWeaknesses, fixCandidateText } from '../model/risk-text.ts';

@@ -17,10 +17,10 @@ import {
   siteFailoverOf,
   type FailoverDecision,
 } from '../../../simulation/engine/answers/recovery/failover-decision.ts';
-import { stepToReplica } from '../../years/worker/replicas.ts';
 import { Branch } from './branch.ts';
 import { accepts } from '../../../simulation/engine/answers/offers/refusal.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
+import { stepToReplica } from '../../../simulation/engine/answers/recovery/replica-steps.ts';
 
 type Taken = CopyLoss & { machines: number };
 

@@ -3,7 +3,7 @@ import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import type { Analysis } from '../model/analysis.ts';
 import type { FixCandidate } from '../../../simulation/domain/replay/applied-change.ts';
 import { risksHeadlineOf } from '../model/headline.ts';
-import { questionsOf } from '../../inventory-facts/model/in-risks.ts';
+import { questionsOf } from '../model/in-risks.ts';
 import { verdictsOf } from '../model/verdicts.ts';
 import { fixFor, otherWeaknesses, groupedRisks } from '../model/risk-text.ts';
 import { diceOf, type Dice } from '../../../simulation/engine/testing/dice.ts';

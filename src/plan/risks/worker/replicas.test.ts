@@ -13,9 +13,9 @@ import { randomScenario } from '../../../simulation/engine/testing/random-scenar
 import { poolScenario } from '../../../testing/datacenters/pool-files.ts';
 import { productDatacenter } from '../../../testing/datacenters/product-datacenters.ts';
 import { sampleSize } from '../../../testing/sample-size.ts';
-import { planIn } from '../../cost/worker/averages/plan.ts';
+import { planIn } from '../../years/worker/averages/plan.ts';
 import { applyChange } from '../../../simulation/what-if/changes/apply.ts';
-import { atRest } from '../../years/worker/at-rest.ts';
+import { atRest } from '../../../simulation/replay/play/repairs/at-rest.ts';
 import { playYear } from '../../years/worker/play-year.ts';
 import { cellOf, singlesOf } from './testing/analyze.ts';
 import { withApplied } from './testing/inventories.ts';

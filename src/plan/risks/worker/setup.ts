@@ -12,7 +12,7 @@ import { lazyEngineParts } from '../../../simulation/engine/wiring/lazy-rules.ts
 import { wiring } from '../../../simulation/engine/wiring/wiring.ts';
 import { setupOf } from '../../../simulation/replay/setup/setup-of.ts';
 import type { History } from '../../../simulation/what-if/history.ts';
-import { atRest } from '../../years/worker/at-rest.ts';
+import { atRest } from '../../../simulation/replay/play/repairs/at-rest.ts';
 import { isOutOfRepair } from './broken.ts';
 import { foundFaults, isFaultOf } from '../../../simulation/domain/import/found-faults.ts';
 import { importedIn } from './imported.ts';

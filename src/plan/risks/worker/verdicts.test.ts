@@ -3,7 +3,7 @@ import type { AssumptionTopic } from '../../../simulation/domain/import/assumpti
 import { importedCostsText } from '../../../simulation/domain/import/imported-costs.ts';
 import { playedOf, type Analysis } from '../model/analysis.ts';
 import { risksHeadlineOf } from '../model/headline.ts';
-import { questionsOf } from '../../inventory-facts/model/in-risks.ts';
+import { questionsOf } from '../model/in-risks.ts';
 import { fixScriptOf } from '../model/script.ts';
 import { caseCellText, downReasonsText } from '../model/text.ts';
 import { verdictsOf } from '../model/verdicts.ts';

@@ -1,6 +1,4 @@
 /** The data that a failover leaves behind, and the price of lost data. `disasters.ts` has what a disaster destroys. */
-import { intervalOf, scheduleFor } from '../../../simulation/domain/backup/points.ts';
-import { covers } from '../../../simulation/domain/backup/stores.ts';
 import type { Fault } from '../../../simulation/domain/faults.ts';
 import type { ArrayId, VmId } from '../../../simulation/domain/ids.ts';
 import type { LossInterval } from '../../../simulation/domain/business-figures/cost.ts';
@@ -18,24 +16,12 @@ import { arrayLag, missingDisks } from '../../../simulation/engine/manage/copy-l
 import { isReplicated } from '../../../simulation/engine/manage/replica/ends.ts';
 import { WRITABLE_MS } from '../../../simulation/engine/manage/sites/steps.ts';
 import { copiedIn } from '../../../simulation/engine/answers/recovery/failover-decision.ts';
+import { backupIntervalMs } from '../../cost/worker/backup-interval.ts';
 
 /** The virtual machines that lose data, and the time span lost. It is endless for a machine without a copy. */
 export type LostData = Map<VmId, SimMs>;
 
 export const lacksCopy = (lost: LostData): boolean => lost.values().some((ms) => ms === Infinity);
-
-/** Returns the store that backs a machine up most often. */
-export const freshestStoreOf = ({ stores }: World, vm: VmId) =>
-  Object.values(stores)
-    .filter((store) => covers(store, vm))
-    .sort((a, b) => intervalOf(scheduleFor(a, vm)) - intervalOf(scheduleFor(b, vm)))
-    .at(0);
-
-/** Endless for a machine that no store backs up. */
-export const backupIntervalMs = (world: World, vm: VmId): SimMs => {
-  const store = freshestStoreOf(world, vm);
-  return store ? intervalOf(scheduleFor(store, vm)) : Infinity;
-};
 
 /** A failure comes on average halfway between two backups. */
 export const sinceBackup = (world: World, vms: readonly VmId[]): LostData =>

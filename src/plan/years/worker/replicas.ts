@@ -1,36 +1,9 @@
-/** An administrator's Hyper-V Replica failover, and the work that it loses. Shared by Risks, Cost and Years ahead. */
+/** The work that a Hyper-V Replica failover loses. */
 import type { VmId } from '../../../simulation/domain/ids.ts';
-import { isActive } from '../../../simulation/domain/machines/vm-status.ts';
 import { logAt, workSince } from '../../../simulation/domain/replica/log.ts';
 import { HOUR, SECOND, type SimMs } from '../../../simulation/domain/units.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
-import { isReplicated } from '../../../simulation/engine/manage/replica/ends.ts';
-import {
-  checkFailover,
-  checkPoint,
-  checkFailoverTarget,
-} from '../../../simulation/engine/manage/replica/failover.ts';
 import { clockIn } from '../../../simulation/engine/manage/replica/record.ts';
-import { failoverBlocker } from '../../../simulation/engine/manage/sites/blockers.ts';
-
-/** Whether a machine has a usable replica that has not been failed over to. */
-export const hasUsableReplica = (world: World, id: VmId): boolean => {
-  const vm = world.vms[id];
-  return isReplicated(vm) && checkPoint(world, vm, 0) === null;
-};
-
-/**
- * Returns the next action that fails an unavailable machine over to its replica. A machine paused without storage is
- * turned off first, because a failover is refused while the primary is seen running (R-1813). Machines that a site
- * failover will start are skipped.
- */
-export const stepToReplica = (world: World, id: VmId): 'turnOffVm' | 'failOverVm' | null => {
-  const vm = world.vms[id];
-  if (!isReplicated(vm) || !hasUsableReplica(world, id) || failoverBlocker(world, vm)) return null;
-  if (vm.phase.kind === 'paused' && vm.phase.withoutStorage && checkFailoverTarget(world, vm) === null)
-    return 'turnOffVm';
-  return !isActive(vm.phase) && checkFailover(world, vm, 0) === null ? 'failOverVm' : null;
-};
 
 /** Every three hours for a week, each time a little later in the cycle. */
 const SAMPLES = 56;

@@ -9,7 +9,7 @@ import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { totalExposure, hourOriginIn, moneyIn } from '../../../simulation/engine/business/figures/figures.ts';
 import { servicesIn } from '../../../simulation/engine/business/services/defined.ts';
 import { problemsNow } from '../../../simulation/engine/business/services/states.ts';
-import { atRest, availableVmsIn } from './at-rest.ts';
+import { atRest, availableVmsIn } from '../../../simulation/replay/play/repairs/at-rest.ts';
 import type { YearTotals } from './totals.ts';
 import { playYear } from './play-year.ts';
 import type { YearsSetting } from './tally.ts';

@@ -8,7 +8,6 @@ import { isMiss } from '../../../simulation/domain/failures/judge.ts';
 import type { RiskTable } from '../../../plan/risks/model/table/table.ts';
 import { type Strike, FAILURE_LABELS } from '../../../simulation/domain/failures/strike.ts';
 import { cellText } from '../../../plan/risks/model/table/text.ts';
-import { tableTasks } from '../../../plan/risks/worker/table/tasks.ts';
 import { randomCompany } from '../../../plan/risks/worker/table/testing/random-company.ts';
 import { downtimeIn, tableOf } from '../../../plan/risks/worker/table/testing/tables.ts';
 import type { Beat } from '../../../simulation/domain/replay/story.ts';
@@ -22,11 +21,12 @@ import { openStory } from '../open.ts';
 import { continuityStory } from './write.ts';
 import { worstDisasterOf } from '../../../plan/risks/model/table/rows.ts';
 import { OTHER_MACHINES } from '../../../simulation/domain/failures/rows.ts';
+import { fileOf } from '../../../simulation/replay/play/failures/course.ts';
 
 const talkAbout = (table: RiskTable, setup: Scenario, strike = worstDisasterOf(table)!.strike) => {
   const { purchase } = worstDisasterOf(table)!;
   const [today, bought = null] = [setup, ...(purchase ? [purchase.setup] : [])].map((it) =>
-    tableTasks.fileOf(it, strike),
+    fileOf(it, strike),
   );
   const file = continuityStory(table, strike, today, bought);
   const opened = openStory(JSON.parse(JSON.stringify(file)), undefined);

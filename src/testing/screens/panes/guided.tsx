@@ -1,12 +1,12 @@
 /** Panes of stories, lessons and drills, and of importing or creating a datacenter. */
 import { useEffect, type ReactNode } from 'react';
-import { Import } from '../../../plan/import/import.tsx';
+import { Import } from '../../../plan/pages/import.tsx';
 import { Dialogs } from '../../../app/dialogs/dialogs.tsx';
 import type { OpenedDialog } from '../../../app/parts.tsx';
 import { StageWithTopics } from '../../../learn/pages/stage.tsx';
 import { LearnSide } from '../../../learn/pages/side.tsx';
 import { parseRoute } from '../../../console/routing/routing.ts';
-import { Assessment } from '../../../plan/assessment/assessment.tsx';
+import { Assessment } from '../../../plan/pages/assessment.tsx';
 import { recordLesson, recordScore } from '../../../learn/views/progress-store.ts';
 import { inventory } from './histories.ts';
 import { noted } from './outgoing.ts';

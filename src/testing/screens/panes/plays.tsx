@@ -1,8 +1,8 @@
 /** The panes that simulate copies of the datacenter or navigate its history. */
 import { Compare, ProvedAdvice } from '../../../app/dialogs/compare.tsx';
-import { Cost } from '../../../plan/cost/cost.tsx';
-import { DecisionView } from '../../../plan/cost/decision.tsx';
-import { RisksInReport, Risks } from '../../../plan/risks/risks.tsx';
+import { Cost } from '../../../plan/pages/cost.tsx';
+import { DecisionView } from '../../../plan/pages/decision.tsx';
+import { RisksInReport, Risks } from '../../../plan/pages/risks.tsx';
 import type { PlayYears } from '../../../plan/years/model/forecast.ts';
 import { readPresentStatus } from '../../../console/features/overview/present.ts';
 import { ReportDialog } from '../../../console/features/report/report-dialog.tsx';

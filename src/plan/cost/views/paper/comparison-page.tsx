@@ -24,7 +24,7 @@ import { isStillDue } from '../../model/still-due.ts';
 import { easingText, costVerdictOf, type CostVerdict } from '../../model/text.ts';
 import { hasNoWayBack } from '../../model/table.ts';
 import { upgradeIn } from '../../model/upgrade.ts';
-import { DesignTable } from '../../../components/design-table/design-table.tsx';
+import { DesignTable } from '../design-table/design-table.tsx';
 import { Clusters, MAX_CLUSTERS } from './clusters.tsx';
 import { PaperPage } from '../../../../console/components/paper/page.tsx';
 import { ourName } from '../../model/alternatives.ts';

@@ -5,8 +5,8 @@ import { PRESETS } from '../../../../simulation/domain/targets/targets.ts';
 import type { Scenario } from '../../../../simulation/domain/scenario.ts';
 import { savedAtStart } from '../../../risks/worker/job.ts';
 import { csv, designOf } from '../../../risks/worker/testing/inventories.ts';
-import { type ImportOrigin } from '../../../inventory-facts/worker/answered.ts';
-import { inquire } from '../../../inventory-facts/worker/inquire.ts';
+import { type ImportOrigin } from '../questions/answered.ts';
+import { inquire } from '../questions/inquire.ts';
 import { decide } from '../search.ts';
 import { DesignComparison } from '../table.ts';
 

@@ -8,7 +8,7 @@ import {
 } from '../../../../simulation/domain/failures/strike.ts';
 import { SHOWN_ROWS, worstRows } from './rows.ts';
 import type { CellChange, Purchase, RiskTable } from './table.ts';
-import type { OpenQuestion } from '../../../inventory-facts/model/in-risks.ts';
+import type { OpenQuestion } from '../in-risks.ts';
 import { type EmptyState, lackingFor } from './empty.ts';
 import { playOf } from './copies.ts';
 import { cellOf, isMiss } from '../../../../simulation/domain/failures/judge.ts';

@@ -7,7 +7,7 @@ import type { RunbookFailure } from '../../../../simulation/domain/failures/runb
 import type { Cell, Column, CopyRow, Assumption } from '../../../../simulation/domain/failures/outcome.ts';
 import type { FixLabels } from '../fix-text.ts';
 import type { FixCandidate } from '../../../../simulation/domain/replay/applied-change.ts';
-import type { OpenQuestion } from '../../../inventory-facts/model/in-risks.ts';
+import type { OpenQuestion } from '../in-risks.ts';
 import type { ImportFindings } from '../analysis.ts';
 
 /** A real test. `simulatedMs` is the time of the same restore or failure here. */

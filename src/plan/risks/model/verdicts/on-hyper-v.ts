@@ -2,7 +2,7 @@
 import { sentences } from '../../../../simulation/domain/diagnosis/wording.ts';
 import { evidenceText } from '../evidence-text.ts';
 import { assumed, blindSpots, doubtsOf, isTooOptimistic, type VerdictScope } from '../gaps.ts';
-import { proposalText } from '../../../inventory-facts/model/in-risks.ts';
+import { proposalText } from '../in-risks.ts';
 import { lastNodeLost } from './host-losses.ts';
 import { apartText, playedStatementOf } from './as-played.ts';
 import { asShown, stopsCluster, verdictWarningsOf } from './as-shown.ts';

@@ -16,7 +16,6 @@ import { cellsIn, columnsIn, playsIn } from '../../model/table/columns.ts';
 import { purchaseText } from '../../model/table/purchase-text.ts';
 import { runbookOf } from '../../../runbook/model/runbook.ts';
 import type { RiskTable } from '../../model/table/table.ts';
-import { tableTasks } from './tasks.ts';
 import { randomCompany } from './testing/random-company.ts';
 import { downtimeIn, tableOf } from './testing/tables.ts';
 import { watchStrike } from './watch/tasks.ts';
@@ -30,6 +29,8 @@ import { resultText } from '../../model/table/text.ts';
 import { riskTableOf } from './table.ts';
 import { cardOf } from '../../model/table/card.ts';
 import { leadOf } from '../../model/table/lead.ts';
+import { fileOf } from '../../../../simulation/replay/play/failures/course.ts';
+import { pricesOf } from '../../../cost/worker/fix-prices/answer.ts';
 
 /** The samples with 120 machines take longer than all others together. */
 const MAX_MACHINES = IS_THOROUGH ? Infinity : 40;
@@ -71,7 +72,7 @@ describe.each<readonly [string, Scenario]>([...SAMPLES, ...COMPANIES])('given %s
       const watched = measure(runToCompletion(watchStrike({ setup, strike })).replays.left.world);
       expect(downtimesOf(cells, ({ service }) => watched(service))).toEqual(promised);
       if (!isOfRunbook(strike)) continue;
-      const { scenario, fault, steps, endsAt } = tableTasks.fileOf(setup, strike);
+      const { scenario, fault, steps, endsAt } = fileOf(setup, strike);
       const file = checked(
         toFile({ ...scenario, orders: [...scenario.orders, fault, ...steps], untilMs: endsAt }),
       );
@@ -102,7 +103,7 @@ describe.each<readonly [string, Scenario]>([...SAMPLES, ...COMPANIES])('given %s
   );
 
   it('when every case is played, then no result differs from the table that skips equal ones', () => {
-    const all = runToCompletion(riskTableOf({ setup, withoutPurchases: true, playsAll: true }));
+    const all = runToCompletion(riskTableOf({ setup, withoutPurchases: true, playsAll: true }, pricesOf));
     const resultsIn = (table: RiskTable) =>
       playsIn(table).map(({ strike, services }) => ({ strike, services }));
     expect(resultsIn(played())).toEqual(resultsIn(all));

@@ -17,6 +17,7 @@ import { helps, changesOf } from '../../model/table/ranking.ts';
 import { sumOf } from '../../../../lib/format/numbers.ts';
 import { backupMB } from '../../../../simulation/engine/manage/backup/work.ts';
 import { same } from '../../../../lib/same.ts';
+import type { PriceFixes } from '../../model/prices.ts';
 
 type Work<T> = Generator<undefined, T>;
 
@@ -55,11 +56,12 @@ export class FixFinder {
   readonly #today: StagedSetup;
   readonly #trials = new Map<ProtectionKind, Trial | null>();
   #protections: PricedProtection[] | undefined;
+  readonly #priceFixes: PriceFixes;
   #hardware: HardwareFixes | undefined;
 
   /** `table` has all its columns. */
-  constructor(table: RiskTable, today: StagedSetup) {
-    [this.#table, this.#today] = [table, today];
+  constructor(table: RiskTable, today: StagedSetup, priceFixes: PriceFixes) {
+    [this.#table, this.#today, this.#priceFixes] = [table, today, priceFixes];
   }
 
   *fixOf(failure: FailureKind): Work<Purchase | null> {
@@ -86,7 +88,7 @@ export class FixFinder {
   }
 
   *#ofHardware(worst: Cell): Work<Purchase | null> {
-    const hardware = (this.#hardware ??= new HardwareFixes(this.#today));
+    const hardware = (this.#hardware ??= new HardwareFixes(this.#today, this.#priceFixes));
     for (const candidate of hardware.candidatesFor(worst, this.#table.columns[worst.failure]!)) {
       const setup = hardware.setupWith(candidate);
       yield;

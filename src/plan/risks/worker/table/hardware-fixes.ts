@@ -14,9 +14,8 @@ import { playOf } from '../../model/table/copies.ts';
 import { otherWeaknesses, fixFor, moreNodes } from '../../model/risk-text.ts';
 import type { Scenario } from '../../../../simulation/domain/scenario.ts';
 import { fixLabels } from '../../model/fix-text.ts';
-import { pricesOf } from '../../../cost/worker/fix-prices/answer.ts';
 import { targetsIn } from '../../../../simulation/engine/business/figures/targets.ts';
-import { priceLabels } from '../../model/prices.ts';
+import { type PriceFixes, priceLabels } from '../../model/prices.ts';
 import { capitalizeFirst } from '../../../../simulation/domain/text/listed.ts';
 import { sentences } from '../../../../simulation/domain/diagnosis/wording.ts';
 import { named } from '../../../../simulation/engine/checks/names.ts';
@@ -29,9 +28,10 @@ export class HardwareFixes {
   readonly #job: RisksJob;
   readonly #opened: ReturnType<typeof openForCases>;
   readonly #cases: FailureCase[];
+  readonly #priceFixes: PriceFixes;
 
-  constructor(today: StagedSetup) {
-    this.#today = today;
+  constructor(today: StagedSetup, priceFixes: PriceFixes) {
+    [this.#today, this.#priceFixes] = [today, priceFixes];
     this.#job = { saved: savedAtStart(today.setup) };
     this.#opened = openForCases(this.#job.saved);
     this.#cases = singleCases(this.#opened.testbed.world).cases;
@@ -87,7 +87,7 @@ export class HardwareFixes {
     const { world } = this.#opened.testbed;
     const cluster = named(world, 'clusters', caseOf(this.#cases, strike)!.cluster ?? '');
     const labels = fixLabels(trial, cluster?.nodes.length ?? 0);
-    const [value] = pricesOf({
+    const [value] = this.#priceFixes({
       job: this.#job,
       trials: [trial],
       alreadyOwned: targetsIn(world).alreadyOwned,

@@ -6,15 +6,17 @@ import { moneyOf } from '../../../../simulation/domain/business-figures/figures.
 import { copyRowsOf, unprotectedIn, unplacedIn } from '../../../../simulation/replay/play/failures/copies.ts';
 import { caveatsOf } from './caveats.ts';
 import { verdictSentences } from '../../model/summary.ts';
-import { questionsOf } from '../../../inventory-facts/model/in-risks.ts';
+import { questionsOf } from '../../model/in-risks.ts';
 import { FAILURE_KINDS } from '../../../../simulation/domain/failures/strike.ts';
 import { decidingAssumptions } from '../../model/table/assumptions.ts';
 import { testRowsOf } from './tests.ts';
 import { failuresWorstFirst } from '../../model/table/rows.ts';
+import type { PriceFixes } from '../../model/prices.ts';
 
 /** It can be canceled at each `yield`, which has the table if that has grown. */
 export function* riskTableOf(
   { setup, withoutPurchases, playsAll }: TableJob,
+  priceFixes: PriceFixes,
   staged = new StagedSetup(setup),
 ): Generator<RiskTable | undefined, RiskTable> {
   const [{ world, rows }, { analysis }] = [staged.day, staged];
@@ -46,7 +48,7 @@ export function* riskTableOf(
   table = { ...table, assumptions: decidingAssumptions(table, setup), tests: testRowsOf(world, table) };
   if (withoutPurchases) return { ...table, isComplete: true };
   yield table;
-  const finder = new FixFinder(table, staged);
+  const finder = new FixFinder(table, staged, priceFixes);
   for (const failure of failuresWorstFirst(table)) {
     const next = yield* finder.fixOf(failure);
     if (next) yield (table = { ...table, purchases: withPurchase(table.purchases, next) });

@@ -25,7 +25,7 @@ import { blockingMs } from '../../../domain/failures/runbook.ts';
 import type { World } from '../../kernel/world.ts';
 import { type FailoverDecision, copiedIn, siteFailoverOf } from './failover-decision.ts';
 import { arrayFlaws, replicaFlaws } from '../../manage/copy-loss.ts';
-import { stepToReplica } from '../../../../plan/years/worker/replicas.ts';
+import { stepToReplica } from './replica-steps.ts';
 
 type Machine = ReadWorld['vms'][string];
 

@@ -11,7 +11,7 @@ import { figuresIn } from '../../business/figures/figures.ts';
 import { replicationOf, sourcesIn } from '../../hardware/array-pair.ts';
 import type { World } from '../../kernel/world.ts';
 import { lunsOf, sourceArraysOf } from '../../manage/sites/scope.ts';
-import { hasUsableReplica } from '../../../../plan/years/worker/replicas.ts';
+import { hasUsableReplica } from './replica-steps.ts';
 
 /**
  * `site` is failed over to the copies of its arrays. `replicas`: the machines that the fault takes down while their

@@ -16,9 +16,10 @@ import type { Setting } from '../../../../../simulation/replay/play/failures/pla
 import { sumOf } from '../../../../../lib/format/numbers.ts';
 import { UNNOTICED_MS } from '../../../../../simulation/engine/answers/recovery/rehearsal.ts';
 import type { VmId } from '../../../../../simulation/domain/ids.ts';
+import { pricesOf } from '../../../../cost/worker/fix-prices/answer.ts';
 
 export const tableOf = (setup: Scenario, withoutPurchases = false): RiskTable =>
-  runToCompletion(riskTableOf({ setup, withoutPurchases }));
+  runToCompletion(riskTableOf({ setup, withoutPurchases }, pricesOf));
 
 export const cellAt = (table: Pick<RiskTable, 'columns'>, service: string, failure: Cell['failure']): Cell =>
   cellsIn(table).find((it) => it.service === service && it.failure === failure)!;

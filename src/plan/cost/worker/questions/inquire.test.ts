@@ -1,0 +1,184 @@
+/** Cost asks only what decides, and everything that it asks can be entered. */
+import { describe, expect, it } from 'vitest';
+import { PRESETS } from '../../../../simulation/domain/targets/targets.ts';
+import { decisionOf, costVerdictOf } from '../../model/text.ts';
+import { ASSUMPTION_TOPICS } from '../../../../simulation/domain/import/assumptions.ts';
+import { FACTS, type FactRow } from '../../../inventory-facts/model/catalog.ts';
+import { answerIn, type Answers } from '../../../inventory-facts/model/fact.ts';
+import type { OptionQuestion } from '../../model/questions/inquiry.ts';
+import type { Scenario } from '../../../../simulation/domain/scenario.ts';
+import { savedAtStart } from '../../../risks/worker/job.ts';
+import { openForAnalysis } from '../../../risks/worker/open.ts';
+import { designOf, withApplied } from '../../../risks/worker/testing/inventories.ts';
+import { findQuestions } from '../client.ts';
+import {
+  askedAbout,
+  askedKeys,
+  hostRows,
+  machineRows,
+  orderIn,
+  proposalFor,
+  sheetOf,
+  WIRING,
+  withQuestions,
+} from '../testing/exports.ts';
+import { AnsweredImport, withAnswers } from './answered.ts';
+import { decidingAmong } from './deciding.ts';
+import { answerableWithoutFiles } from './without-files.ts';
+
+/** Two hosts with 32 cores each, for which Windows costs a little less than VMware. */
+const PAIR = [machineRows(8, 2), hostRows(2, { '# CPU': 2, '# Cores': 32, 'CPU usage %': 10 })].map(sheetOf);
+
+/** The machines have 600 GB, three hosts have 256 GB each, and no column says how much of that is in use. */
+const OVERCOMMITTED = [machineRows(15, 3, { Memory: 40_960 }), hostRows(3, { 'CPU usage %': 45 })].map(
+  sheetOf,
+);
+
+const historyOf = (scenario: Scenario) => openForAnalysis(savedAtStart(scenario)).history;
+
+const answered = async (scenario: Scenario, answers: Answers): Promise<Scenario> => {
+  const made = await withAnswers(historyOf(scenario), answers);
+  if ('reason' in made) throw new Error(made.reason);
+  return made.scenario;
+};
+
+it('given the list of facts, then no assumption is settled by two of them', () => {
+  const topics = Object.values<FactRow>(FACTS).flatMap((it) => Object.keys(it.topics ?? {}));
+  expect(topics.toSorted()).toEqual(ASSUMPTION_TOPICS.filter((it) => topics.includes(it)).toSorted());
+});
+
+it('given two facts that decide only together, then both are found, and no other', async () => {
+  const facts = (await designOf(PAIR)).review.questions.filter(({ isChoice }) => !isChoice);
+  const found = await decidingAmong(facts, {
+    changesOrder: (answers) => Promise.resolve(answers.ha === 'no' && answers.paths === 'one'),
+    isLikely: ({ key }) => key === 'paths',
+  });
+  expect(Object.fromEntries(found.map((it) => [it.fact.key, it.with[0].key]))).toEqual({
+    ha: 'paths',
+    paths: 'ha',
+  });
+});
+
+describe('given an export without the wiring', () => {
+  it('when the page asks with its files, then each answer states its true price, and progress rises', async () => {
+    const [{ scenario }, shares] = [await designOf(PAIR), [] as number[]];
+    const sources = PAIR.map((text, i) => ({ name: `${i}.csv`, content: new Blob([text]) }));
+    const { questions, conditions, ranges, facts } = (await findQuestions(
+      {
+        job: { saved: savedAtStart(scenario) },
+        requirements: { targets: PRESETS.standard.targets, alreadyOwned: true },
+        kept: { sources, choices: { answers: {}, leftOut: [] } },
+      },
+      { onProgress: (share) => shares.push(share), signal: new AbortController().signal },
+    ))!;
+    const totalWith = async (answers: Answers) =>
+      (await proposalFor((await designOf(PAIR, answers)).scenario)).recommended!.bill.total;
+    const [low, one] = [await totalWith({}), await totalWith({ switches: 'one' })];
+    const { answers } = questions.find(({ fact }) => fact.key === 'switches') as OptionQuestion;
+    expect(answers.map(({ label, effect }) => [label, effect!.text])).toEqual([
+      ['Yes', 'adds nothing'],
+      ['No', `adds $${(one - low).toLocaleString('en-US')}`],
+    ]);
+    const { key } = (await proposalFor(scenario)).recommended!;
+    expect(ranges[key]).toEqual({ low, high: await totalWith({ switches: 'one', paths: 'one' }) });
+    expect(conditions.map(({ fact }) => fact.key)).toEqual(expect.arrayContaining(['one-array', 'ha']));
+    expect(facts).toContainEqual(expect.objectContaining({ key: 'memory', origin: 'read' }));
+    expect([shares.length > 2, shares]).toEqual([true, shares.toSorted((a, b) => a - b)]);
+  });
+
+  it('when the array is mirrored, then the same order is signed as without a mirror', async () => {
+    const mirrored = await askedAbout(PAIR, {
+      switches: 'two',
+      paths: 'two',
+      'one-array': 'no',
+      'one-site': 'yes',
+    });
+    const single = await proposalFor((await designOf(PAIR, WIRING)).scenario);
+    expect(decisionOf(mirrored)).toMatchObject({
+      findOut: [],
+      headline: expect.stringMatching(/^Move our 8/) as string,
+    });
+    expect(mirrored.recommended!.bill).toEqual(single.recommended!.bill);
+  });
+
+  it('when Risks has answered No, then Cost shows that answer, and can change it', async () => {
+    const { scenario, inventory } = await designOf(PAIR);
+    const fixes = [{ kind: 'answer', assumption: { topic: 'switches' }, isYes: false } as const];
+    const before = withApplied(scenario, { repairs: false, changes: [], fixes }).scenario;
+    const imported = new AnsweredImport(historyOf(before), {
+      inventory,
+      choices: { answers: {}, leftOut: [] },
+    });
+    expect(imported.factsWith().find(({ key }) => key === 'switches')).toMatchObject({
+      origin: 'answered',
+      value: 'one',
+    });
+    expect(imported.with({ switches: 'two' })).toMatchObject({
+      made: { scenario: { networks: scenario.networks } },
+    });
+    expect(before.networks).not.toEqual(scenario.networks);
+  });
+});
+
+describe('given hosts whose memory in use is not in the files', () => {
+  const wishes = { keepsPlatform: true, keepsStorage: true };
+
+  it('when it decides, then it is asked with its tipping point, and its answer ends the questions', async () => {
+    const open = await askedAbout(OVERCOMMITTED, WIRING, wishes);
+    expect(askedKeys(open).toSorted()).toEqual(['memory-use cluster Main', 'renewal']);
+    expect(costVerdictOf(open).headline).toMatch(/^So far, staying on VMware costs least/);
+    expect(open.inquiry!.questions.find(({ fact }) => fact.key !== 'renewal')).toMatchObject({
+      fact: { suggestion: Math.ceil((100 * 600) / 768) },
+      tipping: { text: expect.stringMatching(/^At \d+\s%: saves \$/) as string },
+    });
+    const { scenario } = await designOf(OVERCOMMITTED, { ...WIRING, 'memory-use cluster Main': 40 });
+    const signed = await withQuestions(await answered(scenario, { renewal: 14_000 }), wishes);
+    expect([decisionOf(signed)!.findOut, signed.recommended!.design.source.kind]).toEqual([[], 'open']);
+  });
+
+  it('when the files are gone, then the same answers give the same price', async () => {
+    const { scenario } = await designOf(OVERCOMMITTED);
+    const given = { switches: 'one', paths: 'two', ha: 'yes' };
+    const facts = answerableWithoutFiles(scenario);
+    for (const [key, value] of Object.entries({ ...given, 'memory-use': 40 }))
+      expect(
+        answerIn(
+          facts.find((it) => it.key === key)!,
+          String(value),
+        ),
+      ).toEqual({ answer: value });
+    const [without, again] = [
+      await answered(scenario, { ...given, 'memory-use': 40 }),
+      (await designOf(OVERCOMMITTED, { ...given, 'memory-use cluster Main': 40 })).scenario,
+    ];
+    expect((await proposalFor(without, wishes)).recommended!.bill.total).toBe(
+      (await proposalFor(again, wishes)).recommended!.bill.total,
+    );
+  });
+});
+
+it('given hosts in several sites and a target for the loss of one, then the paper can be signed', async () => {
+  const { scenario } = await designOf(PAIR, { ...WIRING, 'one-site': 'no' });
+  const result = await proposalFor(scenario, { targets: PRESETS.critical.targets });
+  const { yours, recommended } = result;
+  expect(orderIn(result).join()).toMatch(/a replica site with .*, besides our present sites/);
+  expect(yours.cells.site).toMatchObject({ status: 'missed', note: 'as one site' });
+  expect(recommended!.design.caveats.join()).toMatch(/Replicating between our present sites is not tested/);
+});
+
+it('given a doubt that leaves the loss of a host unknown, when it is cleared with or without the files, then it is gone', async () => {
+  const machines = machineRows(4, 2);
+  const files = [sheetOf(machines.with(0, { ...machines[0], Memory: 16 })), PAIR[1]];
+  const { scenario } = await designOf(files);
+  const all = [
+    scenario,
+    (await designOf(files, { 'tiny-memory': 'yes' })).scenario,
+    await answered(scenario, { 'tiny-memory': 'yes' }),
+  ];
+  expect(answerableWithoutFiles(scenario).map(({ key }) => key)).toContain('tiny-memory');
+  expect(all.map(({ evidence }) => evidence!.some(({ topic }) => topic === 'tiny-memory'))).toEqual([
+    true,
+    false,
+    false,
+  ]);
+});

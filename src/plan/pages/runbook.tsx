@@ -1,0 +1,16 @@
+/** Connects the runbooks to the open datacenter, its workers, Setup and the Report. */
+import { drawFigures, drawWatched } from './dialogs.tsx';
+import { tableSourceOf } from './table-source.ts';
+import { RunbookView } from '../runbook/views/runbook-view.tsx';
+import type { ViewContext } from '../../console/routing/slots.ts';
+
+export function Runbook({ files, tab, onTab, goTo, onOpen, onPractice, onPrint }: ViewContext) {
+  return (
+    <RunbookView
+      {...{ tab, onTab, goTo, drawWatched, drawFigures, onPractice }}
+      source={tableSourceOf(files)}
+      onSetup={(start) => onOpen({ kind: 'setup', ...start })}
+      onReport={() => onPrint('continuity')}
+    />
+  );
+}

@@ -1,8 +1,0 @@
-/** Connects the continuity plan of the Report to the open datacenter. */
-import type { SectionProps } from '../../console/routing/slots.ts';
-import { tableSourceOf } from '../risks/table-source.ts';
-import { ContinuitySection } from './views/paper/section.tsx';
-
-export function ContinuityInReport({ files, onReady }: SectionProps) {
-  return <ContinuitySection source={tableSourceOf(files)} onReady={onReady} />;
-}

@@ -14,7 +14,6 @@ export type ViewTitle =
   | 'Jobs'
   | 'Services'
   | 'Risks'
-  | 'Continuity'
   | 'Cost'
   | 'Validation'
   | 'Events'
@@ -28,7 +27,7 @@ type Reproduction = { at: number; commands: unknown[]; datacenter: { startsAt: s
 const SHARED = {
   'Jobs and Events': ['Jobs', 'Events', 'Outages'],
   Storage: ['Storage', 'Backups'],
-  Plan: ['Risks', 'Continuity', 'Cost'],
+  Plan: ['Risks', 'Cost'],
 };
 
 const GRIDS = {

@@ -2,7 +2,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { settled } from './layout.ts';
 
-const LIMITS = { words: 200, wordsWithQuestions: 230, controls: 20 };
+const LIMITS = { words: 200, wordsOfRisks: 220, wordsWithQuestions: 230, controls: 20 };
 
 /**
  * Runs in the page, so that it must not use anything from outside. A picture, a list, a question, the presets or the cells of Cost
@@ -51,9 +51,8 @@ export const countIn = (main: Element) => {
 export const expectWithinLimits = async (page: Page, what: string): Promise<void> => {
   await settled(page);
   const { words, controls, scrolling } = await page.locator('main.app-view').evaluate(countIn);
-  const maxWords = (await page.locator('.cost-questions').isVisible())
-    ? LIMITS.wordsWithQuestions
-    : LIMITS.words;
+  const usual = (await riskTable(page).isVisible()) ? LIMITS.wordsOfRisks : LIMITS.words;
+  const maxWords = (await page.locator('.cost-questions').isVisible()) ? LIMITS.wordsWithQuestions : usual;
   expect.soft(words.length, `${what}: ${words.join(' ')}`).toBeLessThanOrEqual(maxWords);
   expect.soft(controls.length, `${what}: ${controls.join(' | ')}`).toBeLessThanOrEqual(LIMITS.controls);
   expect.soft(scrolling, `${what} scrolls`).toEqual([]);
@@ -73,12 +72,27 @@ export const chooseMore = async (page: Page, name: string | RegExp): Promise<voi
   await page.getByRole('menuitem', { name }).click();
 };
 
-/** Waits until Risks has played everything. */
+/** Waits until Risks has played its table and the fixes. */
 export const analyzed = (page: Page): Promise<void> =>
   page
-    .getByRole('status')
-    .filter({ hasText: /failures played\.$/ })
+    .locator('.planning-body > p.ui-visually-hidden[role=status]')
+    .filter({ hasText: /\w/ })
     .waitFor({ state: 'attached' });
+
+export const riskTable = (page: Page): Locator => page.getByRole('table', { name: 'Services and failures' });
+
+export const riskCard = (page: Page): Locator => page.getByRole('region', { name: 'The chosen failure' });
+
+export const chooseFailure = (page: Page, name: string): Promise<void> =>
+  riskTable(page).getByRole('button', { name, exact: true }).click();
+
+export const openRunbook = async (page: Page, failure: string): Promise<void> => {
+  await chooseFailure(page, failure);
+  await riskCard(page).getByRole('button', { name: 'Runbook' }).click();
+};
+
+export const backToRisks = (page: Page): Promise<void> =>
+  page.getByRole('button', { name: '‹ Risks' }).click();
 
 /** Waits until Cost has played every design, and has tried the answers to the facts of an import. */
 export const compared = async (page: Page): Promise<void> => {

@@ -14,7 +14,7 @@ const FIGURES: Sight = ['#root .overview-figures', '^[^–]+$'];
 const KILL: Sight = ['[role=dialog], [role=alertdialog]', 'the last one back'];
 const FATE: Sight = ['.vm-wide, .vm-fate', 'available again'];
 /** The line for screen readers, which has the verdict once all failures and fixes are played. */
-export const VERDICT: Sight = ['main p.ui-visually-hidden[role=status]', 'played'];
+export const VERDICT: Sight = ['main p.ui-visually-hidden[role=status]', '.'];
 export const PRICES: Sight = ['.design-price', String.raw`\d`];
 const QUESTIONS: Sight = ['main:has(.cost-question)', '', '[role=progressbar], progress'];
 

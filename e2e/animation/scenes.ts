@@ -18,7 +18,7 @@ import {
 import { openCard, openDrill, takeTicket } from '../drills.ts';
 import { send, VINFO } from '../inventories.ts';
 import { newDatacenter, pasteText, setupCell, toSetup, typeKeys } from '../new-datacenter.ts';
-import { analyzed, choosePreset, openFold } from '../plan.ts';
+import { analyzed, choosePreset, openFold, openRunbook } from '../plan.ts';
 import { openReport, readyReport } from '../report.ts';
 import { Stage } from '../stage.ts';
 import { dropFiles, editorOf, forTrainers, healEverything, press } from '../trainer.ts';
@@ -315,7 +315,7 @@ picture('assessment', {}, async ({ page, view }) => {
   return view;
 });
 
-picture('risks', {}, async ({ lab, page, view }) => {
+picture('risks', { file: sample('wholesaler') }, async ({ lab, page, view }) => {
   await lab.show('Risks');
   await analyzed(page);
   await expect(page.locator('.risks-card')).toContainText('$');
@@ -323,10 +323,10 @@ picture('risks', {}, async ({ lab, page, view }) => {
 });
 
 picture('continuity', { file: sample('wholesaler') }, async ({ lab, page, view }) => {
-  await page.setViewportSize({ width: 1280, height: 600 });
-  await lab.show('Continuity');
-  await expect(page.getByRole('button', { name: 'Present this plan' })).toBeEnabled();
-  await page.getByRole('region', { name: 'Purchases' }).getByRole('button').first().focus();
+  await lab.show('Risks');
+  await analyzed(page);
+  await openRunbook(page, 'Fire');
+  await page.getByRole('button', { name: 'Watch it' }).waitFor();
   return view;
 });
 

@@ -1,27 +1,34 @@
-/** A director reads what each disaster does to each service, and the administrator buys the first purchase. */
+/** A director reads what each disaster does to each service, and the administrator buys the smallest fix. */
 import { expect, test } from '@playwright/test';
 import { axeFindings } from '../axe.ts';
 import { Lab } from '../console.ts';
 import { settled } from '../layout.ts';
+import {
+  analyzed,
+  backToRisks,
+  chooseFailure,
+  chooseMore,
+  openRunbook,
+  riskCard,
+  riskTable,
+} from '../plan.ts';
 import { expectPaper, readyReport } from '../report.ts';
 import { Stage } from '../stage.ts';
 
-test('given the wholesaler, when the first purchase is entered, then ransomware has the way back that it promised', async ({
+test('given the wholesaler, when its smallest fix is entered, then ransomware has the way back that it promised', async ({
   page,
 }) => {
   const lab = await Lab.open(page);
   await lab.openDatacenter('Food wholesaler');
-  await lab.show('Continuity');
-  const table = page.getByRole('table', { name: 'Services and failures' });
-  const afterAttack = table
+  await lab.show('Risks');
+  const afterAttack = riskTable(page)
     .getByRole('row', { name: /^Picking/ })
     .getByRole('cell')
     .last();
-  const purchase = page.getByRole('region', { name: 'Purchases' }).getByRole('button').first();
   await expect(afterAttack).toContainText('No copy');
 
   await test.step('the runbook keeps an owner and a number that are typed without a pause', async () => {
-    await table.getByRole('button', { name: /^Fire/ }).click();
+    await openRunbook(page, 'Fire');
     await page
       .getByRole('textbox', { name: /^Owner/ })
       .first()
@@ -37,21 +44,18 @@ test('given the wholesaler, when the first purchase is entered, then ransomware 
   await test.step('Watch it plays the fire on a copy', async () => {
     await page.getByRole('button', { name: 'Watch it' }).click();
     await page.getByRole('button', { name: 'Go to the end' }).click();
-    await page.getByRole('button', { name: 'Back to Continuity' }).click();
-    await page.getByRole('button', { name: /All failures/ }).click();
+    await page.getByRole('button', { name: 'Back to the runbook' }).click();
+    await backToRisks(page);
   });
 
-  await test.step('the purchase shows its cells, and gives them once it is saved', async () => {
-    const before = await purchase.boundingBox();
-    await purchase.focus();
-    await expect(afterAttack).toContainText('becomes');
-    expect(await purchase.boundingBox()).toEqual(before);
-    const promised = (await afterAttack.textContent())!.split(' becomes ')[1];
-    await page.keyboard.press('Enter');
+  await test.step('the fix shows its cell, and gives it once it is saved', async () => {
+    await chooseFailure(page, 'Ransomware');
+    const promised = await riskCard(page).locator('.risks-change > :last-child').textContent();
+    await riskCard(page).getByRole('button', { name: 'Enter it in Setup…' }).click();
     await page.getByRole('button', { name: 'Save setup' }).click();
     await page.getByRole('dialog').waitFor({ state: 'hidden' });
-    await expect(afterAttack.locator('> :first-child')).toHaveText(promised);
-    await expect(page.getByText(/expect half to three times as long/)).toBeVisible();
+    await expect(riskTable(page).locator('td[data-chosen]', { hasText: promised! }).first()).toBeVisible();
+    await expect(afterAttack).toHaveAttribute('title', /in real recoveries$/);
     expect(await lab.read('/datacenter/setup')).toMatchObject({
       runbook: { contacts: [{ phone: '555-0110' }] },
     });
@@ -64,7 +68,7 @@ test('given the wholesaler, then its plan fits five pages, and each beat of its 
   await page.setViewportSize({ width: 1280, height: 720 });
   const lab = await Lab.open(page);
   await lab.openDatacenter('Food wholesaler');
-  await lab.show('Continuity');
+  await lab.show('Risks');
 
   await test.step('the paper', async () => {
     await page.getByRole('button', { name: 'Report…' }).click();
@@ -75,7 +79,8 @@ test('given the wholesaler, then its plan fits five pages, and each beat of its 
     await page.keyboard.press('Escape');
   });
 
-  await page.getByRole('button', { name: 'Present this plan' }).click();
+  await analyzed(page);
+  await chooseMore(page, 'Present this plan');
   const stage = new Stage(page);
   await expect(stage.sentence).toHaveText(/^We run 3\sservices/);
   for (let beat = 2; beat <= 8; beat += 1) {

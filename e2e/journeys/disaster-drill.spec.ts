@@ -1,16 +1,17 @@
-/** A new colleague practices a failure of Continuity on the open datacenter. */
+/** A new colleague practices a runbook on the open datacenter. */
 import { expect, test } from '@playwright/test';
 import { axeFindings } from '../axe.ts';
 import { Lab } from '../console.ts';
 import { debriefOf } from '../debrief.ts';
 import { chooseInPanel, finishDrill, takeTicket } from '../drills.ts';
+import { backToRisks, openRunbook } from '../plan.ts';
 
 test('given the wholesaler, when its storage is recovered in a worse order, then the debrief names the step, and the datacenter returns', async ({
   page,
 }) => {
   const lab = await Lab.open(page);
   await lab.openDatacenter('Food wholesaler');
-  await lab.show('Continuity');
+  await lab.show('Risks');
   const practice = page.getByRole('button', { name: 'Practice it' });
   const panel = page.getByRole('complementary', { name: 'SAN is destroyed' });
 
@@ -24,20 +25,14 @@ test('given the wholesaler, when its storage is recovered in a worse order, then
   };
 
   await test.step('a failure without a way back offers no drill', async () => {
-    await page
-      .getByRole('table', { name: 'Services and failures' })
-      .getByRole('button', { name: /^Ransomware/ })
-      .click();
+    await openRunbook(page, 'Ransomware');
     await expect(page.getByText('No way back, so nothing to practice')).toBeVisible();
     await expect(practice).toBeHidden();
-    await page.getByRole('button', { name: /All failures/ }).click();
+    await backToRisks(page);
   });
 
   await test.step('the ticket has the targets, and the runbook can be read', async () => {
-    await page
-      .getByRole('table', { name: 'Services and failures' })
-      .getByRole('button', { name: /^SAN/ })
-      .click();
+    await openRunbook(page, 'Storage destroyed');
     await practice.click();
     await expect(panel).toContainText('Picking within 4 h');
     await takeTicket(panel);

@@ -24,7 +24,7 @@ test('given an idle page, then Risks begins in a worker that is already running,
 
   await lab.show('Risks');
   await expect(page.locator('main p.ui-visually-hidden[role=status]').first()).toHaveText(/\w/);
-  expect(await requests.jsonValue()).toContainEqual(expect.stringContaining('"task":"open"'));
+  expect(await requests.jsonValue()).toContainEqual(expect.stringContaining('"task":"playTable"'));
   await ofPage.send('Debugger.enable');
   expect(scripts).toContainEqual(expect.stringContaining('/risks-'));
   expect(scripts).not.toContainEqual(expect.stringContaining('/actions-and-queries-'));
@@ -46,6 +46,6 @@ test('given a pool whose script does not arrive, then Risks says so, and answers
   await lab.show('Risks');
   await expect(page.getByRole('main')).toContainText(/could not be loaded\. The download failed/);
   await page.evaluate(() => (document.documentElement.dataset.served = 'true'));
-  await page.getByRole('main').getByRole('button', { name: 'Find the weak points' }).click();
-  await expect(page.getByRole('heading', { name: /^Survives the loss of any one host/ })).toBeVisible();
+  await page.getByRole('main').getByRole('button', { name: 'Try again' }).click();
+  await expect(page.getByRole('table', { name: 'Services and failures' })).toBeVisible();
 });

@@ -142,7 +142,7 @@ test('given a first visit, then the frame is quiet, and its controls come when t
       ]);
       await page.getByRole('button', { name: 'Report…' }).first().click();
       const report = dialog('Report')(lab);
-      await expect(report.getByRole('checkbox', { name: 'Decision' })).toBeChecked();
+      await expect(report.getByRole('checkbox', { name: 'Continuity plan' })).toBeChecked();
       for (const name of ['Incident', 'All failures', 'Validation'])
         await report.getByRole('checkbox', { name }).check();
       await report.getByRole('button', { name: 'Print report', disabled: false }).waitFor();

@@ -6,7 +6,15 @@ import { Lab } from '../console.ts';
 import { newDatacenter } from '../new-datacenter.ts';
 import { inTwoSites, sample, sixteenHosts } from '../datacenters.ts';
 import { send, TWO_CLUSTERS, VINFO } from '../inventories.ts';
-import { analyzed, answerNext, choosePreset, expectWithinLimits, openQuestions } from '../plan.ts';
+import {
+  analyzed,
+  answerNext,
+  chooseFailure,
+  choosePreset,
+  compared,
+  expectWithinLimits,
+  openQuestions,
+} from '../plan.ts';
 import { expectPaper, readyReport } from '../report.ts';
 import { loseNextTask } from '../pool.ts';
 
@@ -30,8 +38,7 @@ test('given 40 machines and targets, then the paper is printed within 12 clicks,
   await newDatacenter(lab, { hosts: 3, machines: 40 });
   await page.getByRole('button', { name: 'Open My datacenter' }).click();
   await expect(lab.available).toContainText(/40\s*of\s40/);
-  await lab.show('Risks');
-  await page.getByRole('button', { name: /^Set targets/ }).click();
+  await lab.show('Cost');
   await choosePreset(page, 'Standard');
   await headline.getByText(/now, then/).waitFor();
   const [, now, yearly] = /(\$[\d,]+) now, then (\$[\d,]+)/.exec(await headline.innerText())!;
@@ -39,7 +46,7 @@ test('given 40 machines and targets, then the paper is printed within 12 clicks,
   await test.step('the paper', async () => {
     const decision = await openPaper(page);
     await expect(decision.getByRole('definition')).toContainText([now, yearly]);
-    await expect(decision).toContainText(/Risks we accept.*Site is lost.*Signature/);
+    await expect(decision).toContainText(/Risks we accept.*Fire or lost storage.*Signature/);
     expect(await axeFindings(page)).toEqual([]);
     await expectPaper(page, 2);
     await page.getByRole('button', { name: 'Print report' }).click();
@@ -50,12 +57,14 @@ test('given 40 machines and targets, then the paper is printed within 12 clicks,
     await page.keyboard.press('Escape');
   });
 
-  await test.step('Risks leads with the fix that gains the target, and still points to the recommendation', async () => {
+  await test.step('Risks has the same targets, and its fix meets them', async () => {
     await lab.show('Risks');
-    await headline.getByText(/^Fixing it adds .* less than yours if bought new: see Cost/).waitFor();
+    await chooseFailure(page, 'Host or switch');
     await page.getByRole('button', { name: 'Add memory' }).click();
-    await headline.getByText('Your three hosts meet all targets.').waitFor();
-    await headline.getByText(/less than yours if bought new: see Cost/).waitFor();
+    await page.getByRole('button', { name: 'Undo the last change' }).waitFor();
+    await lab.show('Cost');
+    await compared(page);
+    await expect(page.locator('.design-price').last()).not.toContainText('Misses');
   });
 });
 
@@ -83,10 +92,11 @@ for (const [what, file, preset] of DESIGNS)
     await page.setViewportSize({ width: 1280, height: 720 });
     const lab = await Lab.open(page);
     await lab.runFile({ ...file(), targets: PRESETS[preset].targets }, 1_000);
-    await lab.show('Risks');
+    await lab.show('Cost');
     await expect((await openPaper(page)).getByRole('group', { name: /^Picture of/ })).toBeVisible();
     await expectPaper(page, 2);
     await page.keyboard.press('Escape');
+    await lab.show('Risks');
     await analyzed(page);
     await expectWithinLimits(page, what);
   });
@@ -94,10 +104,11 @@ for (const [what, file, preset] of DESIGNS)
 test('given an import without targets, then the paper has only the table, and nothing to sign @weekly', async ({
   page,
 }) => {
-  await Lab.open(page);
+  const lab = await Lab.open(page);
   await send(page, 'drop', VINFO);
   await page.getByRole('button', { name: 'Import and find weak points' }).click();
   await expect(page).toHaveURL(/weak-points/);
+  await lab.show('Cost');
   await expect(await openPaper(page)).toBeHidden();
   await expectPaper(page, 1);
 });

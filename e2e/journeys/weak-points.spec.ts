@@ -6,7 +6,7 @@ import { axeFindings } from '../axe.ts';
 import { Lab } from '../console.ts';
 import { sample } from '../datacenters.ts';
 import { importWeak } from '../inventories.ts';
-import { analyzed, choosePreset, expectWithinLimits, openFold } from '../plan.ts';
+import { analyzed, chooseFailure, expectWithinLimits, openFold, riskCard, riskTable } from '../plan.ts';
 import { weeklyCases, weeklyStep } from '../weekly.ts';
 
 test('given an imported datacenter, when its risks are watched and it is sent, then it stays as it was @weekly', async ({
@@ -18,9 +18,9 @@ test('given an imported datacenter, when its risks are watched and it is sent, t
   await lab.show('Risks');
   const dialog = page.getByRole('dialog');
   await analyzed(page);
-  await expect(
-    page.getByRole('heading', { name: /^HVCLUSTER01 survives the loss of any one host/ }),
-  ).toBeVisible();
+  await expect(page.locator('.planning-headline')).toContainText(
+    'HVCLUSTER01 survives the loss of any one host',
+  );
   await openFold(page, /^All/);
 
   await test.step('a failure plays on the Map, and Escape leads back to its row', async () => {
@@ -75,16 +75,16 @@ test('given an imported datacenter, when its risks are watched and it is sent, t
   });
 });
 
-test('given each kind of design, then Risks stays within its limits, and a fix is chosen by keys, compared and applied', async ({
+test('given each kind of design, then Risks stays within its limits, and a fix is chosen by keys and applied', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   const lab = await Lab.open(page);
-  const card = page.getByRole('region', { name: 'The chosen failure' });
-  const tiles = page.getByRole('group', { name: 'Kinds of failure' }).getByRole('button');
+  const card = riskCard(page);
+  const heading = (name: string) => riskTable(page).getByRole('button', { name, exact: true });
+  const chosenCells = riskTable(page).locator('td[data-chosen]');
   const expectReadable = async (what: string) => {
     await analyzed(page);
-    await expect(card.locator('[aria-busy=true]')).toHaveCount(0);
     await expectWithinLimits(page, what);
   };
   const others = ['hyperconverged', 'replica', 'vmware-beside-hyper-v', 'four-in-two-sites'] as const;
@@ -96,42 +96,31 @@ test('given each kind of design, then Risks stays within its limits, and a fix i
   }
   expect(await axeFindings(page)).toEqual([]);
 
-  await test.step('keys choose a tile, and a part of the picture', async () => {
-    await tiles.first().focus();
-    await page.keyboard.press('Tab');
+  await test.step('keys choose a failure, and a part of the picture', async () => {
+    await heading('Host or switch').focus();
     await page.keyboard.press('Tab');
     await page.keyboard.press('Enter');
-    await expect(card.getByRole('heading').first()).toHaveText('If the array MD3000i fails');
-    await tiles.last().focus();
+    await expect(card.getByRole('heading').first()).toContainText('MD3000i fails');
+    await heading('Ransomware').focus();
     await page.keyboard.press('Tab');
     await page.keyboard.press('ArrowRight');
     await page.keyboard.press('Enter');
-    await expect(card.getByRole('heading').first()).toHaveText('If controller A of MD3000i fails');
+    await expect(card.getByRole('heading').first()).toHaveText(/controller A of MD3000i fails/i);
   });
 
-  await test.step('Compare shows the second switch at work, and adds it', async () => {
-    await tiles.filter({ hasText: 'A switch fails' }).click();
-    await expect(card).toContainText(/Costs \$[\d,]+ over three years/);
-    await card.getByRole('button', { name: 'Compare' }).click();
-    const fixed = page.getByRole('region', { name: 'Right: With a second switch' });
-    await expect(fixed).toContainText('carries its traffic');
-    await expect(fixed).not.toContainText('No link');
-    await page.getByRole('dialog').getByRole('button', { name: 'Add the second switch' }).click();
+  await test.step('the second switch gives the time that its card promised', async () => {
+    await chooseFailure(page, 'Host or switch');
+    await expect(card).toContainText(/\$[\d,]+/);
+    const promised = await card.locator('.risks-change > :last-child').textContent();
+    await card.getByRole('button', { name: 'Add the second switch' }).click();
     await page.getByRole('button', { name: 'Undo the last change' }).waitFor();
-    // What remains is the pause while the paths to the array change, when a storage switch fails.
-    await expect(tiles.filter({ hasText: 'A switch fails' })).toContainText(/Recovers within 15\ss/);
-  });
-
-  await weeklyStep('a price with several caveats keeps the limits', async () => {
-    await lab.show('Overview');
-    await lab.runFile(sample('two-sites'), 1_000);
-    await lab.show('Risks');
     await analyzed(page);
-    await tiles.filter({ hasText: 'A site fails' }).click();
-    await expectReadable('the loss of a site');
+    await chooseFailure(page, 'Host or switch');
+    await expect(chosenCells.filter({ hasText: '~' })).toHaveCount(0);
+    expect(promised).not.toContain('~');
   });
 
-  await weeklyStep('a host that is down is named, and its repair comes first', async () => {
+  await weeklyStep('a host that is down is left to All failures', async () => {
     await lab.show('Overview');
     await lab.runFile(
       {
@@ -142,39 +131,28 @@ test('given each kind of design, then Risks stays within its limits, and a fix i
     );
     await lab.show('Risks');
     await expectReadable('a host that is down');
-    await expect(page.getByRole('heading', { name: /^HVNODE02 is already down\./ })).toBeVisible();
-    await card.getByRole('button', { name: 'Repair HVNODE02' }).click();
-    await page.getByRole('button', { name: 'Undo the last change' }).waitFor();
-    await expect(page.getByRole('heading', { name: /^Survives the loss of any one host/ })).toBeVisible();
+    await page.getByRole('button', { name: 'See All failures' }).click();
+    await expect(page.getByText(/^HVNODE02 is already down\./)).toBeVisible();
   });
 
-  await weeklyStep('a pool gets a replica site, and new targets outdate no result', async () => {
+  await weeklyStep('a preset in the dialog judges the table', async () => {
     await lab.show('Overview');
     await lab.runFile(sample('hyperconverged'), 1_000);
     await lab.show('Risks');
-    await tiles.filter({ hasText: 'Fix: a replica site' }).click();
-    await expect(card).toContainText(/The failover is manual.*Costs \$[\d,]+ over three years\./);
-    await card.getByRole('button', { name: 'Compare' }).click();
-    const fixed = page.getByRole('region', { name: /^Right/ });
-    await expect(fixed.locator('[data-host]', { hasText: 'HVREPLICA01' })).toBeInViewport({ ratio: 0.9 });
-    await expect(page.getByRole('status', { name: 'Result' })).toContainText('instead of staying down');
-    await page.getByRole('dialog').getByRole('button', { name: 'Add the replica site' }).click();
-    await expect(tiles.filter({ hasText: 'A site fails' })).toContainText('Manual failover');
-    await analyzed(page);
-    await lab.show('Cost');
-    await choosePreset(page, 'Critical');
-    await lab.show('Risks');
-    await expect(tiles.filter({ hasText: 'The site is lost' })).toContainText(/Target 1\sh/);
-    await expect(page.getByText('The datacenter has changed since.')).toBeHidden();
+    await page.getByRole('button', { name: 'Targets…' }).click();
+    await page.getByRole('group', { name: 'Presets' }).getByRole('button', { name: 'Critical' }).click();
+    await page.keyboard.press('Escape');
+    await chooseFailure(page, 'Fire');
+    await expect(riskTable(page).locator('td.risk-allowed').first()).toHaveText(/^1\sh$/);
+    await expectReadable('a pool with targets');
   });
 
   await weeklyStep('an import', async () => {
     await lab.show('Overview');
     await importWeak(lab);
-    await page.getByRole('heading', { name: /Prod/, level: 3 }).waitFor();
     await expectReadable('an import');
-    await page.getByRole('listbox', { name: 'Clusters' }).press('ArrowDown');
-    await expect(page.getByRole('heading', { name: /^Prod on Hyper-V does not survive/ })).toBeVisible();
-    await expectReadable('an import on Hyper-V');
+    await expect(await openFold(page, 'Checked and assumed')).toContainText(
+      /Prod on Hyper-V does not survive/,
+    );
   });
 });

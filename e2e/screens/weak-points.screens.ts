@@ -8,8 +8,12 @@ tour('weak points: against targets, and the paper', async ({ page, lab, look }) 
   await lab.runFile({ ...sample('reference'), targets: PRESETS.standard.targets }, 1_000);
   await lab.show('Risks');
   await analyzed(page);
-  await page.getByText(/^Fixing it adds/).waitFor();
   await look('weak-points-targets');
+  await page.getByRole('button', { name: 'Targets…' }).click();
+  await page.getByRole('table', { name: 'Targets of the datacenter' }).waitFor();
+  await look('weak-points-targets-dialog');
+  await page.keyboard.press('Escape');
+  await lab.show('Cost');
   await page.getByRole('button', { name: 'Report…' }).click();
   await readyReport(page);
   await look('report-decision');
@@ -48,9 +52,8 @@ tour('weak points: the page, a failure, a remedy, and neutral names', async ({ p
   await lab.runFile(manyMachines(), 1_000);
   await openFold(page, /^All/);
   await page.getByText(/^120 virtual machines, as it was/).waitFor();
-  await finished();
+  await page.getByRole('progressbar').first().waitFor({ state: 'hidden' });
   await look('weak-points-many-all');
-  await openFold(page, 'Pairs of hosts');
   await page.getByRole('grid').last().getByRole('gridcell').nth(1).focus();
   await look('weak-points-many');
 });
@@ -60,10 +63,7 @@ tour('weak points: a pool that is catching up', async ({ page, lab, look }) => {
   await lab.runFile(withOrders(sample('hyperconverged'), powerLoss('HVNODE01'), repair), 1_740_000);
   await lab.show('Risks');
   await analyzed(page);
-  await page.getByText('Fix: a healthy pool').click();
+  await page.getByRole('button', { name: 'See All failures' }).click();
+  await page.getByRole('progressbar').first().waitFor({ state: 'hidden' });
   await look('weak-points-catching-up');
-  await page.getByRole('button', { name: 'Skip the wait' }).click();
-  await page.getByText('Fix: a healthy pool').waitFor({ state: 'hidden' });
-  await analyzed(page);
-  await look('weak-points-caught-up');
 });

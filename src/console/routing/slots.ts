@@ -46,7 +46,7 @@ export type ViewCallbacks = {
   onImport: () => void;
   /** Makes an agenda for the open datacenter. */
   onAgenda: () => void;
-  /** Starts the drill for a failure of Continuity. Left out without Learn. */
+  /** Starts the drill for a runbook. Left out without Learn. */
   onPractice?: ((setup: Scenario, strike: RunbookStrike) => void) | undefined;
   onReport: () => void;
   /** Opens the Report with this section. */
@@ -84,9 +84,9 @@ export type Slots<Dialog = never> = {
   importDialog?: Dialog;
   /** What the button Learn opens, or a link to one of its items. */
   learnDialog?: (asked?: string) => Dialog;
-  /** Makes an agenda for the open datacenter. Setup and Continuity lead there. */
+  /** Makes an agenda for the open datacenter. Setup and Risks lead there. */
   agendaDialog?: Dialog;
-  /** Starts the drill for a failure of Continuity. */
+  /** Starts the drill for a runbook. */
   drillDialog?: (setup: Scenario, strike: RunbookStrike) => Dialog;
   /** Further items for the search, which `learnDialog` starts. */
   searchItems?: () => Promise<readonly HelpItem[]>;

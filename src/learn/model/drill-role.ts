@@ -3,7 +3,7 @@ import { nightNumber, type Drill } from '../../simulation/domain/exercise/drill.
 import { RUNBOOK_FAILURES } from '../../simulation/domain/failures/runbook.ts';
 import { DRILLS } from './drills.ts';
 
-/** A night on call, or the disaster of one failure of Continuity. */
+/** A night on call, or the disaster of one runbook. */
 export const DRILL_ROLES = ['night', ...RUNBOOK_FAILURES] as const;
 export type DrillRole = (typeof DRILL_ROLES)[number];
 

@@ -1,4 +1,4 @@
-/** Practice it: prepares the drill for a failure of Continuity, and opens it. The dialog stays only to say why it cannot. */
+/** Practice it: prepares the drill for a runbook, and opens it. The dialog stays only to say why it cannot. */
 import { use, useEffect, useEffectEvent, useRef } from 'react';
 import { useOpening } from '../../console/api-hooks/opening.ts';
 import type { DialogTools } from '../../console/routing/slots.ts';

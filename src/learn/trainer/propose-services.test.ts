@@ -46,7 +46,7 @@ describe.each<RunbookStrike>([
 ])('given a recorded recovery from the failure $failure', (strike) => {
   const { draft, outcome } = recorded(strike);
 
-  it('then each service that comes back has checks with the figures of Continuity', () => {
+  it('then each service that comes back has checks with the figures of Risks', () => {
     const back = 'services' in outcome ? outcome.services.filter(({ downtimeMs }) => downtimeMs) : [];
     expect(back).not.toEqual([]);
     expect(

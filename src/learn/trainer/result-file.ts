@@ -23,7 +23,7 @@ export type FinishedAttempt = Pick<
   scenario: Scenario;
   /** An earlier version gave the score. */
   isEarlier?: boolean;
-  /** The drill was generated from a failure of Continuity. */
+  /** The drill was generated from a runbook. */
   isDisaster?: boolean;
 };
 

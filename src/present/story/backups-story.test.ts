@@ -1,4 +1,4 @@
-/** The story about the wholesaler says what Continuity says about that sample. */
+/** The story about the wholesaler says what Risks says about that sample. */
 import { expect, it } from 'vitest';
 import { playIn } from '../../plan/risks/model/table/cause.ts';
 import { downtimeText } from '../../plan/risks/model/table/text.ts';
@@ -13,7 +13,7 @@ const ATTACK = { failure: 'ransomware', subject: null } as const;
 
 const spaced = (text: string): string => text.replaceAll(/\s/g, ' ');
 
-it('given the story about lost backups, then its purchase, price and times are those of Continuity', () => {
+it('given the story about lost backups, then its purchase, price and times are those of Risks', () => {
   const table = once('continuity wholesaler.json', () => tableOf(SAMPLE));
   const [{ setup, perYear, columns }] = table.purchases;
   const { beats } = played('the-backups-are-gone');

@@ -82,7 +82,7 @@ it.each([false, true])(
   (isOwned) => {
     const { detail } = decisionOf(recommend(table, wishing(PRESETS.critical.targets, isOwned)), 1_000)!;
     expect(detail).toMatch(
-      /losing the site would stop all machines for about 10\.1 days, because no other site can run them \(\$[\d,]+ each time/,
+      /a fire would stop all machines for about 10\.1 days, because no other site can run them \(\$[\d,]+ each time/,
     );
   },
 );
@@ -95,9 +95,7 @@ it('given that one host replaces an owned cluster, then the paper says why, what
   expect(alsoTestedLines(chosen, result)[0]).toContain(
     `Our present hardware meets our targets too, but costs ${amountText(today.total - chosen.bill.total, '$')} more`,
   );
-  expect(setbacksOf(chosen, result).join()).toMatch(
-    /^a host failure \(9 h, now \d min\).*lost work after a storage failure \(24 h, now none\)/,
-  );
+  expect(setbacksOf(chosen, result).join()).toMatch(/^a host failure \(9\.1 h, now \d min\),patching \(/);
   // An administrator costs $96,800 and runs 45 servers, and is still paid with one host less.
   expect(paybackMonths(chosen, { ...result, years: 10 })).toBe(
     Math.ceil((12 * chosen.bill.now) / (today.perYear - chosen.bill.perYear - 96_800 / 45)),
@@ -110,7 +108,8 @@ it('given that a cheap switch removes the longest outage, then that outage does 
   const designs = table.designs
     .filter(({ rebuilt }) => !rebuilt)
     .map((one) => {
-      const storage = { ...one.outcomes.storage!, downtimeMs: HOUR / 4, lostWorkMs: HOUR / 12 };
+      const { services: _, ...played } = one.outcomes.storage!;
+      const storage = { ...played, downtimeMs: HOUR / 4, lostWorkMs: HOUR / 12 };
       return one.source.kind === 'new' ? one : { ...one, outcomes: { ...one.outcomes, storage } };
     });
   const result = recommend(

@@ -1,4 +1,4 @@
-/** The drills of Practice it, which Learn writes, against the table of Continuity, which Plan writes. */
+/** The drills of Practice it, which Learn writes, against the table of Risks, which Plan writes. */
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { disasterFile, offeredDisaster, worstDisastersOf } from '../../learn/drill/disaster/disaster.ts';

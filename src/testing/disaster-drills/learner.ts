@@ -1,4 +1,4 @@
-/** A person who has only the printed runbook of Continuity, and the buttons of the drill's panel. */
+/** A person who has only the printed runbook, and the buttons of the drill's panel. */
 import { waitIn } from '../../learn/drill/disaster/wait.ts';
 import { drillRunOf } from '../../learn/drill/play.ts';
 import type { RunbookStep } from '../../plan/runbook/model/runbook.ts';

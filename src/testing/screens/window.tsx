@@ -19,7 +19,7 @@ const QUIET_TURNS = 4;
 
 /** Selectors of background work other than requests. */
 const AT_WORK =
-  '[aria-label^="Running the history"], [aria-label="Progress of the analysis"], [aria-label="Failures played"], .risks-price[aria-busy=true]';
+  '[aria-label^="Running the history"], [aria-label="Progress of the analysis"], [aria-label="Failures played"], [aria-label="Progress of the table"]';
 
 /** Stubs element sizes so that lists, pictures and charts render, and clears browser storage before each test. */
 export const setUpPage = () => {

@@ -160,7 +160,7 @@ const KINDS: Record<string, Kind> = {
     promise: /NODE2 is Up/,
   },
   Risks: hook(() => useAnalysis(findRisks).result),
-  Continuity: hook(() => useRiskTable(CONTINUITY).table),
+  'the table of Risks': hook(() => useRiskTable(CONTINUITY).table),
   Cost: hook(() => useDesigns(playCost).decision?.isComplete),
   'Years ahead': { view: <Years /> },
 };
@@ -227,7 +227,7 @@ const OWN_LOADERS = {
     'console/store/compare/use-cause-proof.ts',
     'plan/cost/views/paper/paper.tsx',
     'plan/cost/views/with-averages.tsx',
-    'plan/inventory-facts/views/use-inquiry.ts',
+    'plan/cost/views/use-inquiry.ts',
   ],
   'are about a setting, a draft, the history, a dated copy or the browser': [
     'console/api-hooks/current-settings.ts',
@@ -240,10 +240,11 @@ const OWN_LOADERS = {
     'console/features/compare/use-comparison.ts',
     'console/features/report/incident/use-report.ts',
     'console/features/time-strip/use-outline.ts',
-    'plan/continuity/watched-strike.tsx',
-    'plan/cost/design-failure.tsx',
+    'plan/pages/watched-strike.tsx',
+    'plan/pages/design-failure.tsx',
     'plan/risks/views/failure-dialog.tsx',
-    'plan/risks/views/import-answers.tsx',
+    'plan/cost/views/import-answers.tsx',
+    'plan/risks/views/fetch-job.ts',
     'plan/risks/views/remedy-dialog.tsx',
   ],
 };

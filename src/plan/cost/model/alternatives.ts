@@ -56,10 +56,11 @@ export const worstMissedCell = ({ cells, missed }: DesignColumn): JudgedOutcome 
  */
 export const rivalOf = (chosen: DesignColumn, { all, excluded }: Recommendation): DesignColumn | null => {
   const missesOf = ({ missed, breaks }: DesignColumn) => missed.length + breaks.length;
+  const isToday = ({ design }: DesignColumn) => design.source.kind === 'open';
   return (
     [...all, ...excluded]
       .filter(({ bill }) => bill.total < chosen.bill.total)
-      .sort((a, b) => missesOf(a) - missesOf(b) || a.bill.total - b.bill.total)
+      .sort((a, b) => missesOf(a) - missesOf(b) || +isToday(b) - +isToday(a) || a.bill.total - b.bill.total)
       .at(0) ?? null
   );
 };

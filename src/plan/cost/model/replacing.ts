@@ -90,7 +90,9 @@ const serviceSetback = (phrase: string, after?: FailureOutcome, before?: Failure
   return [`${name} after ${phrase} ${timesText(cases[0], today.get(name)!)}${others}`];
 };
 
-const setbackText = (after: FailureOutcome, before: FailureOutcome): string | string[] => {
+const setbackText = (after: FailureOutcome, today: FailureOutcome): string | string[] => {
+  // Today's single switch must not hide that a failed host takes longer afterward.
+  const before = (!after.shown?.strike.part && today.ofWhole) || today;
   // The accepted risk or the target gives the figures.
   if (waitsForSite(after) && !waitsForSite(before)) return 'no second site';
   const phrase = failureText(after);

@@ -68,6 +68,8 @@ export type FailureOutcome = {
   keepsData?: true | undefined;
   /** Only with `site`: what ransomware does to the same design. It has no row and no target. */
   attack?: FailureOutcome | undefined;
+  /** If a part such as a switch is the worst case: the worst loss of a whole host or array. */
+  ofWhole?: FailureOutcome | undefined;
   /** A few words for the table cell, such as "one switch". */
   note: string | null;
   /** Completes "because …". With several clusters, `cluster` is the one that fails. */

@@ -50,21 +50,17 @@ export const worstOutage = (column: DesignColumn, workingHour: number) => {
   return outcome ? { outcome, phrase: failureText(outcome), cost: outcome.workingHours * workingHour } : null;
 };
 
-const LOST: Record<Exclude<TargetRow, 'patching'>, string> = {
-  host: 'a host',
-  storage: 'the storage',
-  site: 'the site',
+const ACCEPTED: Record<TargetRow, string> = {
+  host: 'a host failure',
+  storage: 'a storage outage',
+  site: 'a fire or lost storage',
+  patching: 'downtime for patching',
 };
 
 /** Names the accepted failures that take machines down. */
 export const acceptedText = ({ cells }: DesignColumn): string => {
   const rows = TARGET_ROWS.filter((row) => cells[row]?.status === 'accepted' && cells[row].downtimeMs !== 0);
-  const lost = rows.flatMap((row) => (row === 'patching' ? [] : LOST[row]));
-  const parts = [
-    lost.length > 0 && `losing ${lost.join(' or ')}`,
-    rows.includes('patching') && 'downtime for patching',
-  ];
-  return rows.length === 0 ? '' : ` You accept ${parts.filter(Boolean).join(', and ')}.`;
+  return rows.length === 0 ? '' : ` You accept ${rows.map((row) => ACCEPTED[row]).join(', and ')}.`;
 };
 
 /** `more`: what a design adds to the spending on the owned datacenter. */

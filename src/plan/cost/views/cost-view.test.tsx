@@ -68,7 +68,7 @@ it('given an ambiguous amount, then its field says so and nothing changes; a cle
   expect(world.money).toBeUndefined();
   type(field, '$480k');
   fireEvent.blur(field);
-  await screen.findByText(/a working hour, losing the site costs/);
+  await screen.findByText(/a working hour, a fire costs/);
   expect(world.money).toEqual({ costOfWorkingHour: 480_000 });
   await waitFor(() => expect(field).toHaveProperty('value', '480,000'));
   type(field, '');

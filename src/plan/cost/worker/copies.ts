@@ -6,10 +6,11 @@ import { can } from '../../../simulation/domain/versions/versions.ts';
 import { addReplicaHost, addScenarioSite } from '../../../simulation/what-if/changes/replicas.ts';
 import { addBareHosts, type DatacenterDraft, freeComputerName } from './hardware.ts';
 import { type SizedHostGroup, spaceMB } from './sizing.ts';
+import { ADDED_CONTROLLERS } from '../../../simulation/engine/build/servers.ts';
 
 export const addSecondSite = ({ file, names }: DatacenterDraft): string => {
   const [first, site = DEFAULT_SITE.name] = names.sites;
-  return addScenarioSite(file, file.hosts, { first, site, directory: 'DC-B' });
+  return addScenarioSite(file, file.hosts, { first, site, directory: ADDED_CONTROLLERS.secondSite });
 };
 
 /** Without a `site`, the hosts stand beside the others. */

@@ -89,7 +89,7 @@ it('when a cluster shrinks to one host, then the paper says what keeping all wou
   expect(retainingText(result.recommended!, result)).toContain(
     'Our present hardware meets our targets too, but costs',
   );
-  expect(setbacksOf(result.recommended!, result)[0]).toMatch(/^a host failure \(9 h, now/);
+  expect(setbacksOf(result.recommended!, result)[0]).toMatch(/^a host failure \(9\.1 h, now \d min/);
 });
 
 it('given basic targets, then one owned host gets two drives, keeps its licenses, and the array goes', () => {

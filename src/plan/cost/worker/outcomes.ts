@@ -48,7 +48,9 @@ const singleLinkOutcomes = (
     );
     const part = topic === 'one-uplink' ? 'adapter' : 'path';
     const words = { note: WITHOUT_SPARE[part]!, cause: CAUSES[part]! };
-    const isHit = part === 'adapter' ? kind === 'host' : kind === 'storage' && isOnVmware;
+    // The only path also fails with its switch.
+    const isHit =
+      part === 'adapter' ? kind === 'host' : isOnVmware && (kind === 'host' || kind === 'storage');
     return down.length > 0 && isHit
       ? { ...unharmed(kind), ...untilRepair(world, down, 'networkPathMinutes'), ...words }
       : [];
@@ -166,7 +168,9 @@ const worstIn = (
     bound && worst.services?.map((it) => ({ ...it, cases: it.cases.map((one) => ({ ...one, ...bound })) }));
   const excess =
     kind === 'host' && !worst.assumed.includes('serverStopsMinutes') && exceededLimitIn(design, isOnVmware);
-  return { ...worst, ...bound, ...(services && { services }), ...(excess && { excess }) };
+  const ofWhole =
+    worst.shown?.strike.part && worstOutcomeOf(cases.filter(({ shown }) => !shown?.strike.part));
+  return { ...worst, ...bound, ...(services && { services }), ...(excess && { excess }), ofWhole };
 };
 
 /** The failures of a design are played one after another, so only the last one is kept. */

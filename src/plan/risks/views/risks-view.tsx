@@ -175,11 +175,11 @@ export function RisksView(props: RisksViewProps) {
       <span role="status">
         {applying?.isPending && <StatusBadge status="busy" text="Changing the datacenter…" />}
       </span>
-      {table && !table.isComplete && !applying?.isPending && (
+      {!table?.isComplete && !isRedacted && played.error === null && !applying?.isPending && (
         <ProgressBar
-          fraction={columnsIn(table).length / (FAILURE_KINDS.length + 1)}
+          fraction={(table ? columnsIn(table).length : 0) / (FAILURE_KINDS.length + 1)}
           label="Progress of the table"
-          text={hasAllColumns(table) ? 'Testing fixes…' : 'Playing the failures…'}
+          text={table && hasAllColumns(table) ? 'Testing fixes…' : 'Playing the failures…'}
         />
       )}
       <LastApplied survey={applied} applying={applying} />

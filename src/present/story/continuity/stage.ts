@@ -8,7 +8,7 @@ import { withOwnDefaults } from '../../../simulation/domain/backup/earlier-defau
 import { toFile } from '../../../simulation/scenario/to-file.ts';
 import { AT_ONCE, written, type Playback } from '../playback.ts';
 
-/** A failure in the terms of a datacenter file, as the worker of Continuity gives it. */
+/** A failure in the terms of a datacenter file, as the worker of Risks gives it. */
 export type StrikeFile = {
   scenario: Scenario;
   failsAt: SimMs;

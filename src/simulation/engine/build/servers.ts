@@ -40,3 +40,6 @@ export const addServers = (world: World, scenario: Scenario, names: IdsByName): 
     });
   }
 };
+
+/** The names of the domain controllers that come with a further site. */
+export const ADDED_CONTROLLERS = { replicaSite: 'DC-REPLICA', secondSite: 'DC-B' };

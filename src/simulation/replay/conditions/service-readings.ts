@@ -1,4 +1,4 @@
-/** The values of a service that a condition can test. The time until back and lost work are counted as in Continuity (R-2112). */
+/** The values of a service that a condition can test. The time until back and lost work are counted as in Risks (R-2112). */
 import { runToCompletion } from '../../../lib/slices.ts';
 import { runsOf, stopsUsers } from '../../domain/services/intervals.ts';
 import type { ServiceInterval, ServiceState } from '../../domain/services/service.ts';

@@ -14,6 +14,7 @@ import type { ScenarioEdit } from './edit.ts';
 import { MAX_MEMORY_SHARE, plannedMB, TYPICAL_MEMORY_GB } from '../../domain/hosts/proposed-memory.ts';
 import { hardwareOffersFor } from '../../domain/new-datacenter/offers.ts';
 import { addReplicaHost, addScenarioSite } from './replicas.ts';
+import { ADDED_CONTROLLERS } from '../../engine/build/servers.ts';
 
 /** A present host can get twice its memory. Disks get a tenth to spare. */
 const MAX_MEMORY_FACTOR = 2;
@@ -166,7 +167,7 @@ export const replicaSite: ScenarioEdit<Scenario> = (scenario, _, { original }) =
   const site = addScenarioSite(
     scenario,
     all.map(({ host }) => host),
-    { site: 'Replica site', directory: 'DC-REPLICA' },
+    { site: 'Replica site', directory: ADDED_CONTROLLERS.replicaSite },
   );
   const shares = sharesOf(all, Boolean(scenario.customers) || original.hosts.length > scenario.hosts.length);
   for (const { like, own } of shares) {

@@ -266,11 +266,17 @@ it('when the pool plays a table, then its picture and its columns arrive one by 
   expect(counts).toEqual(['picture', 0, 1, 2]);
 });
 
-/** The wholesaler's replicated machines, each on a host that is in no cluster. */
+/** The wholesaler on one large host, with its old one as the standby. */
 const withStandby = (): Scenario => {
-  const vms = WHOLESALER.vms.map((it) => ({ ...it, highlyAvailable: false }));
-  const hosts = WHOLESALER.hosts.map((it) => ({ ...it, os: it.os ?? WHOLESALER.clusters[0].os }));
-  return checked(toFile({ ...WHOLESALER, clusters: [], hosts, vms }));
+  const [first, , , standby] = WHOLESALER.hosts;
+  const { os } = WHOLESALER.clusters[0];
+  const hosts = [{ ...first, os, ramMB: 3 * first.ramMB, logicalCpus: 3 * first.logicalCpus }, standby];
+  const vms = WHOLESALER.vms.map((it) => ({ ...it, on: first.name, highlyAvailable: false }));
+  const arrays = WHOLESALER.arrays.map((it) => ({
+    ...it,
+    luns: it.luns.map((lun) => ({ ...lun, kind: WHOLESALER.arrays[1].luns[0].kind })),
+  }));
+  return checked(toFile({ ...WHOLESALER, clusters: [], hosts, arrays, vms }));
 };
 
 describe('given the everyday failures', () => {

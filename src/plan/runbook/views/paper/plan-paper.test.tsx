@@ -53,7 +53,7 @@ const stepsOf = (table: RiskTable) =>
   );
 
 const sheetOf = (pages: readonly HTMLElement[], label: string) =>
-  pages.find(({ ariaLabel }) => ariaLabel === label)!.textContent;
+  pages.find((page) => page.getAttribute('aria-label') === label)!.textContent;
 
 it('given the wholesaler, then page 1 has every cell of the table, and each failure a page with its steps', () => {
   const table = wholesaler();
@@ -113,7 +113,7 @@ it('given own steps, owners, a real test and a caveat, then each is printed wher
   );
   expect(pages[0].textContent).toMatch(/Played as Hyper-V\..*Last real test2025-03-01: RestorePassed/);
   const calling = pages.filter((page) => page.textContent.includes('Call the insurer Kim, 555-0111'));
-  expect(calling.map(({ ariaLabel }) => ariaLabel)).toEqual(['Runbook: Fire in Server room']);
+  expect(calling.map((page) => page.getAttribute('aria-label'))).toEqual(['Runbook: Fire in Server room']);
 }, 60_000);
 
 it('given 30 services, then page 1 has seven and the worst of the rest, and the appendix has all', () => {

@@ -54,11 +54,5 @@ it('given targets that were stored without what stays, then they open whole, and
 });
 
 it('given only services with their own targets, then nothing more is asked, and every other risk is accepted', () => {
-  expect(Object.values(targetsIn(opened('wholesaler').world).targets!)).toEqual([
-    null,
-    null,
-    null,
-    null,
-    null,
-  ]);
+  expect(Object.values(targetsIn(opened('wholesaler').world).targets!)).toEqual(Array(7).fill(null));
 });

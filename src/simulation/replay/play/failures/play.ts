@@ -29,6 +29,7 @@ import { type Strike, isEveryday, isOfRunbook } from '../../../domain/failures/s
 import { repairMsOf } from './everyday.ts';
 import { downReasonsOf, unmovedReasonsOf } from './reasons.ts';
 import { named } from '../../../engine/checks/names.ts';
+import { ADDED_CONTROLLERS } from '../../../engine/build/servers.ts';
 
 /** Setup and an import guess the role from a name, and invent a separate computer where the hosts need one. */
 const guessedControllersIn = (
@@ -36,11 +37,13 @@ const guessedControllersIn = (
   { vms, servers = [], assumptions = [] }: Scenario,
 ): Set<string> => {
   const isInvented = assumptions.some(({ topic, answered }) => topic === 'directory' && !answered);
+  const isGuess = (server: (typeof servers)[number]) =>
+    isAssumed(server, 'name') || (isInvented && server.name === 'DC1');
+  // A controller that a change has added for another site only copies the assumed one.
+  const added = new Set(servers.some(isGuess) ? Object.values(ADDED_CONTROLLERS) : []);
   const names = {
     virtual: new Set(vms.flatMap((it) => (isAssumed(it, 'app') ? it.name : []))),
-    physical: new Set(
-      servers.flatMap((it) => (isAssumed(it, 'name') || (isInvented && it.name === 'DC1') ? it.name : [])),
-    ),
+    physical: new Set(servers.flatMap((it) => (isGuess(it) || added.has(it.name) ? it.name : []))),
   };
   return new Set([
     ...virtualControllersIn(world).flatMap(({ id, name }) => (names.virtual.has(name) ? id : [])),

@@ -46,7 +46,7 @@ test('given 40 machines and targets, then the paper is printed within 12 clicks,
   await test.step('the paper', async () => {
     const decision = await openPaper(page);
     await expect(decision.getByRole('definition')).toContainText([now, yearly]);
-    await expect(decision).toContainText(/Risks we accept.*Fire or lost storage.*Signature/);
+    await expect(decision).toContainText(/Risks we accept.*Fire.*Signature/);
     expect(await axeFindings(page)).toEqual([]);
     await expectPaper(page, 2);
     await page.getByRole('button', { name: 'Print report' }).click();

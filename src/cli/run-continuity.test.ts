@@ -29,24 +29,24 @@ it('given missed targets, when ndjson is asked for, then each cell is a line as 
   const cells = cellsIn(wholesaler()).map(({ service, failure, downtimeMs, lostWorkMs }) =>
     JSON.stringify({ kind: 'cell', service, failure, downtimeMs, lostWorkMs }),
   );
-  expect([code, out.slice(0, 12)]).toEqual([1, cells]);
-  expect(out[11]).toBe(
+  expect([code, out.slice(0, 24)]).toEqual([1, cells]);
+  expect(out[22]).toBe(
     '{"kind":"cell","service":"Files","failure":"ransomware","downtimeMs":null,"lostWorkMs":null}',
   );
-  expect(JSON.parse(out[12])).toMatchObject({ kind: 'purchase', purchase: 'cloud', price: 1_594 });
+  expect(JSON.parse(out[24])).toMatchObject({ kind: 'purchase', purchase: 'cloud', price: 1_594 });
 });
 
 it('given a way back within every target, then the text says so, and the exit code is 0', () => {
   const [{ setup }] = wholesaler().purchases;
-  const services = setup.services!.map((it) => ({ ...it, downtimeMinutes: 20_160 }));
+  const services = setup.services!.map((it) => ({ ...it, downtimeMinutes: 20_160, disasterMinutes: 20_160 }));
   const { code, out } = run({ ...setup, services });
-  expect([code, out[0]]).toEqual([0, 'Every service meets its targets in all four failures.']);
+  expect(code).toBe(0);
+  expect(out.join('\n')).toMatch(/^Every service comes back from all six failures/m);
   expect(out).toContainEqual(
-    expect.stringMatching(/half to three times as long \(2 days to 16 days\).*5 days earlier/),
+    expect.stringMatching(/half to three times as long \(2 days to 17 days\).*5 days earlier/),
   );
-  expect(out.find((line) => line.startsWith('Files'))).toMatch(
-    /^Files +14 days +6 min +~2 days 6 h, loses 24 h +~11 days 4 h/,
-  );
+  const times = out.flatMap((line) => (line.startsWith('Files') ? line.split(/ {2,}/)[1] : []));
+  expect(times.slice(3, 5)).toEqual(['~2.2 days, loses 24 h', expect.stringMatching(/^~11\.2 days/)]);
 });
 
 it('given no services, or an option of another command, then it says what to change', () => {

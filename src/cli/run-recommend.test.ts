@@ -35,7 +35,7 @@ describe('the command recommend', () => {
       'Building designs',
       expect.stringMatching(/^Comparing designs: \d+ /),
     ]);
-    expect(lines[0]).toMatchObject({ name: 'One host', missed: ['host', 'storage', 'patching'] });
+    expect(lines[0]).toMatchObject({ name: 'One host', missed: ['host', 'patching'] });
     expect(lines.filter((it) => it.recommended)).toEqual([lines.find((it) => it.missed.length === 0)]);
   });
 
@@ -46,7 +46,7 @@ describe('the command recommend', () => {
 
   it('given a file without a backup store, then it recommends nothing that needs one, and says what to add', async () => {
     const { code, out } = await recommend(['--targets', 'basic'], { backupStores: undefined });
-    expect([code, out[0]]).toEqual([1, 'The result of a storage failure is unknown: backups not entered.']);
+    expect([code, out[0]]).toEqual([1, 'The result of losing the storage is unknown: backups not entered.']);
     expect(out).toContainEqual(expect.stringContaining('write "backupStores"'));
   });
 

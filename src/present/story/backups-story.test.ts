@@ -1,7 +1,7 @@
 /** The story about the wholesaler says what Risks says about that sample. */
 import { expect, it } from 'vitest';
 import { playIn } from '../../plan/risks/model/table/cause.ts';
-import { downtimeText } from '../../plan/risks/model/table/text.ts';
+import { downtimeText, returnText } from '../../plan/risks/model/table/text.ts';
 import { tableOf } from '../../plan/risks/worker/table/testing/tables.ts';
 import { productDatacenter } from '../../testing/datacenters/product-datacenters.ts';
 import { once } from '../../testing/once.ts';
@@ -24,10 +24,12 @@ it('given the story about lost backups, then its purchase, price and times are t
     cellsOfPlay(table.services, playIn(it, ATTACK)),
   );
   expect(board!.rows.map(({ label, cells }) => [label, ...cells.map(({ value }) => value)])).toEqual(
-    bought.map((cell, i) => [
-      cell.service,
-      today[i].verdict === 'noCopy' && '✗ No copy',
-      `back in ${spaced(downtimeText(cell, ''))}`,
-    ]),
+    bought
+      .slice(0, 3)
+      .map((cell, i) => [
+        cell.service,
+        today[i].verdict === 'noCopy' && '✗ No copy',
+        `back in ${spaced(returnText(cell, ''))}`,
+      ]),
   );
 }, 120_000);

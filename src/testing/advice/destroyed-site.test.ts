@@ -18,17 +18,20 @@ import { DAY, HOUR, type SimMs } from '../../simulation/domain/units.ts';
 import { answer } from '../../simulation/engine/answers/queries.ts';
 import { machineOutages } from '../../simulation/engine/business/figures/losses.ts';
 import { allEvents } from '../../simulation/engine/kernel/history.ts';
-import { createEngine } from '../../simulation/engine/engine.ts';
+import { createEngine, fork, restoreEngine } from '../../simulation/engine/engine.ts';
 import { accepted } from '../../simulation/engine/testing/run.ts';
 import { productDatacenter } from '../datacenters/product-datacenters.ts';
 import { SAMPLE_NAMES } from '../picture/film-cases.ts';
+import { StagedSetup } from '../../plan/risks/worker/staged-setup.ts';
+import { runToCompletion } from '../../lib/slices.ts';
+import type { World } from '../../simulation/engine/kernel/world.ts';
 
 const siteCellOf = (scenario: Scenario) =>
   outcomeOf({ ...DesignComparison.of({ saved: savedAtStart(scenario) })!.entryOf('yours'), kind: 'site' });
 
 /** Returns the longest downtime, from the outages of the datacenter itself. Nobody waits for a further domain controller. */
-const playedMs = (scenario: Scenario, fault: Fault): SimMs => {
-  const engine = createEngine(scenario);
+const playedMs = (before: World, fault: Fault): SimMs => {
+  const engine = fork(restoreEngine(before));
   const { world } = engine;
   const running = Object.values(world.vms).flatMap((vm) => (isServing(vm) ? vm.id : []));
   accepted(engine, 'injectFault', { fault });
@@ -46,7 +49,7 @@ const playedMs = (scenario: Scenario, fault: Fault): SimMs => {
   const ends = machineOutages(world).flatMap(({ vm, to }) =>
     running.includes(vm) && !promoted.includes(vm) ? (to ?? NO_WAY_BACK) : [],
   );
-  return Math.max(0, ...ends);
+  return Math.max(before.now, ...ends) - before.now;
 };
 
 const firesIn = ({ sites = [] }: Scenario): Fault[] =>
@@ -56,11 +59,20 @@ const firesIn = ({ sites = [] }: Scenario): Fault[] =>
 
 const SAMPLES = SAMPLE_NAMES.filter((name) => productDatacenter(name).vms.length > 0);
 
-it.each(SAMPLES)('given %s, when a site is destroyed, then the plan takes as long as Cost says', (name) => {
-  const scenario = { ...productDatacenter(name), orders: [] };
-  const played = Math.max(...firesIn(scenario).map((fault) => playedMs(scenario, fault)));
-  expect(siteCellOf(scenario).downtimeMs).toBe(played);
-});
+it.each(SAMPLES)(
+  'given %s, when a site is destroyed, then the plan takes as long as was played, and Cost has the slowest service',
+  (name) => {
+    const scenario = { ...productDatacenter(name), orders: [] };
+    const staged = new StagedSetup(scenario);
+    const plays = runToCompletion(staged.playCases('site'));
+    const longest = (all: { downtimeMs: SimMs | null }[]) =>
+      Math.max(0, ...all.map((it) => it.downtimeMs ?? NO_WAY_BACK));
+    expect(plays.map(({ hit }) => longest(hit.filter(({ isSpare }) => !isSpare)))).toEqual(
+      firesIn(scenario).map((fault) => playedMs(staged.day.world, fault)),
+    );
+    expect(siteCellOf(scenario).downtimeMs).toBe(longest(plays.flatMap(({ services }) => services)));
+  },
+);
 
 it('given a fire that takes the only backup, then Cost has no time and no amount, and Risks begins with the lost work', () => {
   const cell = siteCellOf(productDatacenter('wholesaler'));
@@ -72,7 +84,8 @@ it('given a fire that takes the only backup, then Cost has no time and no amount
   expect(judgeOutcome(cell, { ...PRESETS.basic.targets, siteMinutes: MAX_TARGET_MINUTES }).status).toBe(
     'missed',
   );
-  const { cell: played } = cell.shown!;
+  const { testbed } = openForCases(savedAtStart(productDatacenter('wholesaler')));
+  const played = testbed.play(cell.shown!.failure);
   expect(caseCellText(played)).toContain('6 virtual machines have no way back');
   expect(played.reasons[0].vms).toContain('FILE');
   expect(downReasonsText(played.reasons)).not.toContain('similar reason');
@@ -89,15 +102,12 @@ it('given replicas of some machines, when the room burns or the array fails, the
   expect(JSON.stringify(remedies)).not.toMatch(/oneMoreNode|More nodes|Replica can keep/);
 });
 
-it('given a file without a store, then a fire is unknown, and misses only a target that no backup could meet', () => {
+it('given a file without a store, then a fire is unknown, whatever its target', () => {
   const cell = siteCellOf({ ...productDatacenter('cloud-witness'), backupStores: undefined });
   const statusWith = (siteMinutes: number) =>
     judgeOutcome(cell, { ...PRESETS.basic.targets, siteMinutes }).status;
   expect([outcomeTimeText(cell), noteText(cell)]).toEqual(['Unknown', 'backups not entered']);
-  expect([statusWith(60), statusWith(MAX_TARGET_MINUTES)]).toEqual(['missed', 'unknown']);
-  expect(outcomeTimeText(judgeOutcome(cell, { ...PRESETS.basic.targets, siteMinutes: 60 }))).toBe(
-    'Over 10 days',
-  );
+  expect([statusWith(60), statusWith(MAX_TARGET_MINUTES)]).toEqual(['unknown', 'unknown']);
 });
 
 it.each([60, 20_160])(

@@ -5,6 +5,7 @@ import type { SimMs } from '../../../simulation/domain/units.ts';
 import { type FailureOutcome, NO_WAY_BACK } from './table.ts';
 import { roundedTimeText } from '../../../simulation/domain/targets/time-text.ts';
 import { phraseOf } from '../../risks/model/table/text.ts';
+import { OTHER_MACHINES } from '../../../simulation/domain/failures/rows.ts';
 
 /** `None`, `7 min`, `~9 h`, `No way back` or `Unknown`. In a sentence, pass `about ` to replace the "~". */
 export const outcomeTimeText = ({ downtimeMs, assumed, waitsFor }: FailureOutcome, about = '~'): string => {
@@ -42,7 +43,13 @@ const detailText = (outcome: FailureOutcome): string | null => {
 
 /** The second line of a cell. It begins with the service that decides, or the few machines that are lost. */
 export const noteText = (outcome: FailureOutcome & { service?: string }): string | null =>
-  [outcome.downtimeMs !== 0 && (outcome.service ?? outcome.lostMachines), detailText(outcome)]
+  [
+    outcome.downtimeMs !== 0 &&
+      (outcome.service === OTHER_MACHINES
+        ? (outcome.lostMachines ?? outcome.service)
+        : (outcome.service ?? outcome.lostMachines)),
+    detailText(outcome),
+  ]
     .filter(Boolean)
     .join(', ') || null;
 

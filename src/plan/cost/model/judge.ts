@@ -11,7 +11,10 @@ import type { SimMs } from '../../../simulation/domain/units.ts';
 import { type Targets, type TargetRow, TARGET_ROWS } from '../../../simulation/domain/targets/targets.ts';
 import { targetText } from '../../../simulation/domain/targets/time-text.ts';
 
-/** `unknown` counts as missed. What has no target is `accepted`, even without a copy, because no design buys backups. */
+/**
+ * `unknown` counts as missed. What has no target is `accepted`, even without a copy, because no design buys backups. Local
+ * disks need a known way back all the same, because a design can avoid them.
+ */
 export type TargetStatus = 'met' | 'missed' | 'unknown' | 'accepted';
 
 export type JudgedOutcome = FailureOutcome & {
@@ -43,7 +46,8 @@ const judgedFor = (outcome: FailureOutcome, service: OwnTargets, targets: Target
     costPerHour: 0,
   };
   const { verdict, misses } = cellOf(row, { failure: kind, subject: null }, harm);
-  const isAccepted = (target.minutes ?? target.lostWorkMinutes) === null;
+  const isExposed = targets !== null && outcome.isOfLocalDisks && !Number.isFinite(downtimeMs);
+  const isAccepted = (target.minutes ?? target.lostWorkMinutes) === null && !isExposed;
   return {
     ...outcome,
     target,
@@ -74,13 +78,15 @@ export const judgeOutcome = (outcome: FailureOutcome, targets: Targets | null): 
   const { excess, attack, lostWorkMs } = whole;
   if (targets === null || !services.some(hasOwnTargets))
     return { ...deciding, excess, attack, lostWorkMs, losesTooMuch: judged.some((it) => it.losesTooMuch) };
-  const missing = judged.filter(({ status }) => status === 'missed' || status === 'unknown');
+  const missing = new Set(
+    judged.flatMap((it) => (it.status === 'missed' || it.status === 'unknown' ? it.service : [])),
+  );
   return {
     ...deciding,
     excess,
     attack,
     service,
-    missedServices: [...new Set(missing.map((it) => it.service))],
+    missedServices: services.flatMap(({ name }) => (missing.has(name) ? name : [])),
   };
 };
 
@@ -122,9 +128,10 @@ export type OutcomeCells = Record<TargetRow, JudgedOutcome | null>;
 export const outcomeCellsOf = (outcomes: Partial<FailureOutcomes>, targets: Targets | null): OutcomeCells => {
   const cellOf = (row: TargetRow) => {
     const own = FAILURES.filter((kind) => targetRowOf(kind) === row).map((kind) => outcomes[kind]);
-    return own.every((one) => one !== undefined)
-      ? judgeOutcome(worstOutcomeOf(own.toReversed()), targets)
-      : null;
+    if (!own.every((one) => one !== undefined)) return null;
+    const worst = judgeOutcome(worstOutcomeOf(own.toReversed()), targets);
+    const each = worst.status === 'accepted' ? own.map((one) => judgeOutcome(one, targets)) : [];
+    return each.find(({ status }) => status !== 'accepted') ?? worst;
   };
   return {
     host: cellOf('host'),

@@ -12,13 +12,10 @@ import { fallbackFor } from './conditions.ts';
 import { type DesignColumn, type Recommendation } from './recommend.ts';
 import { retainingText } from './replacing.ts';
 import { type FailureOutcome, hasNoWayBack } from './table.ts';
-import {
-  TARGET_ROW_LABELS,
-  TARGET_ROWS,
-  type TargetRow,
-} from '../../../simulation/domain/targets/targets.ts';
+import { TARGET_ROWS, type TargetRow } from '../../../simulation/domain/targets/targets.ts';
 import { formatQuantity } from '../../../lib/format/format.ts';
 import { capitalizeFirst } from '../../../simulation/domain/text/listed.ts';
+import { FAILURE_LABELS } from '../../../simulation/domain/failures/strike.ts';
 
 /** `otherwise`: what it would cost not to accept the risk; empty if no design helps. */
 export type AcceptedRisk = { title: string; harm: string; otherwise: string };
@@ -51,7 +48,8 @@ export const acceptedRisks = (
   workingHour: number,
 ): AcceptedRisk[] =>
   TARGET_ROWS.flatMap((row) => {
-    const [cell, title] = [column.cells[row]!, TARGET_ROW_LABELS[row]];
+    const cell = column.cells[row]!;
+    const title = FAILURE_LABELS[cell.kind];
     const whole = column.design.outcomes[row]!;
     if (
       cell.service &&

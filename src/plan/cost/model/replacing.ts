@@ -14,6 +14,7 @@ import {
   targetRowOf,
   staffTimeIn,
   type BillLine,
+  sameFailureIn,
 } from './table.ts';
 import { TARGET_ROWS } from '../../../simulation/domain/targets/targets.ts';
 import { formatQuantity } from '../../../lib/format/format.ts';
@@ -91,8 +92,7 @@ const serviceSetback = (phrase: string, after?: FailureOutcome, before?: Failure
 };
 
 const setbackText = (after: FailureOutcome, today: FailureOutcome): string | string[] => {
-  // Today's single switch must not hide that a failed host takes longer afterward.
-  const before = (!after.shown?.strike.part && today.ofWhole) || today;
+  const before = sameFailureIn(today, after);
   // The accepted risk or the target gives the figures.
   if (waitsForSite(after) && !waitsForSite(before)) return 'no second site';
   const phrase = failureText(after);

@@ -68,8 +68,9 @@ export type FailureOutcome = {
   keepsData?: true | undefined;
   /** Only with `site`: what ransomware does to the same design. It has no row and no target. */
   attack?: FailureOutcome | undefined;
-  /** If a part such as a switch is the worst case: the worst loss of a whole host or array. */
-  ofWhole?: FailureOutcome | undefined;
+  /** The worst case of each other kind of part, such as a switch, or of a whole host. */
+  otherParts?: FailureOutcome[];
+  isOfLocalDisks?: true;
   /** A few words for the table cell, such as "one switch". */
   note: string | null;
   /** Completes "because …". With several clusters, `cluster` is the one that fails. */
@@ -82,6 +83,12 @@ export type FailureOutcome = {
   /** The case that was played, also as All failures would tell it. Null if nothing in the design can fail this way. */
   shown: { strike: Strike; failure: FailureCase; cell: CaseCell } | null;
 };
+
+/** Returns what the part that fails in `like` does to the design of `outcome`, so that a switch is not compared with a host. */
+export const sameFailureIn = (outcome: FailureOutcome, like: FailureOutcome): FailureOutcome =>
+  (outcome.shown && like.shown && outcome.otherParts?.find((it) => partOf(it) === partOf(like))) ?? outcome;
+
+export const partOf = ({ shown }: FailureOutcome) => shown?.strike.part;
 
 /** `cases` has those that some targets would find worst for this service, the longest first. */
 export type ServiceOutcome = OwnTargets & { name: string; cases: FailureOutcome[] };

@@ -163,7 +163,7 @@ it('given a target that no array meets, then an import lets its storage go, unle
   ];
   expect([free.keeps.storage, free.recommended!.design.shape.storage]).toEqual([false, 'pool']);
   expect(costVerdictOf(kept).headline).toBe(
-    'No design with your storage survives a storage failure without downtime.',
+    'No design with your storage survives a storage outage without downtime.',
   );
 });
 

@@ -37,23 +37,29 @@ describe('three hosts with one switch and one array', () => {
 
   it('given one host instead, then each failure lasts until its repair, and a loss of disks goes back to the backup', () => {
     const { vms } = createEngine(threeHosts()).world;
+    // The services need neither a domain controller nor the second web server.
+    const needed = new Set(['VM-FS01', 'VM-WEB01', 'VM-SQL01']);
     const usedMiB = sumOf(
-      Object.values(vms).flatMap(({ disks }) => disks),
+      Object.values(vms).flatMap(({ name, disks }) => (needed.has(name) ? disks : [])),
       ({ usedMB }) => usedMB,
     );
     // The store restores 100 MB/s. Hosts and guests start within minutes.
     const restoredAfter = (waitMs: number) =>
       expect.toSatisfy((ms: number) => {
         const startMs = ms - waitMs - ((usedMiB * 1.048_576) / 100) * 1_000;
-        return startMs > 0 && startMs < 10 * MINUTE;
+        return startMs > 0 && startMs < 20 * MINUTE;
       }) as number;
+    // A service also waits for its machines to shut down and start.
+    const backAfter = (waitMs: number) =>
+      expect.toSatisfy((ms: number) => ms > waitMs && ms < waitMs + 10 * MINUTE) as number;
     expect(outcomesOf('host')).toMatchObject({
-      host: { downtimeMs: 9 * HOUR, lostWorkMs: 0, workingHours: expect.closeTo(9) as number },
-      storage: { downtimeMs: restoredAfter(16 * HOUR), lostWorkMs: DAY },
+      host: { downtimeMs: backAfter(9 * HOUR), lostWorkMs: 0, workingHours: expect.closeTo(9, 1) as number },
+      storage: { downtimeMs: 0, lostWorkMs: 0 },
+      array: { downtimeMs: restoredAfter(16 * HOUR), lostWorkMs: DAY },
       site: { downtimeMs: restoredAfter(10 * DAY), lostWorkMs: DAY },
-      patching: { downtimeMs: 10 * MINUTE, assumed: ['restartMinutes'] },
+      patching: { downtimeMs: backAfter(10 * MINUTE), assumed: ['restartMinutes'] },
     });
-    expect(outcomesOf('standby').storage).toMatchObject({
+    expect(outcomesOf('standby').array).toMatchObject({
       // One cycle, and its transfer.
       lostWorkMs: expect.toSatisfy((ms: number) => ms >= MINUTE / 2 && ms < MINUTE) as number,
       assumed: ['standbyMinutes'],
@@ -104,10 +110,10 @@ describe('an import from VMware', () => {
     expect(yours.bill.lines.flatMap(({ key, now }) => (now > 0 ? key : []))).toEqual(['licenses', 'setup']);
   });
 
-  it('given three hosts at 90 %, then two are overloaded, and the same hosts get two more to stay below 75 %', async () => {
+  it('given three hosts at 90 %, then two are overloaded, and the same hosts get one more to carry the load', async () => {
     const { yours, columns } = await proposalFor(await imported(cluster('Main', 90)));
     expect(yours.design.outcomes.host!.overload!.share).toBeCloseTo(1.35);
-    expect(columns[1]).toMatchObject({ missed: [], design: { hosts: 5 } });
+    expect(columns[1]).toMatchObject({ missed: [], design: { hosts: 4 } });
   });
 
   it('when fixes are applied to owned hosts, then they are still due, at the same price', async () => {

@@ -21,6 +21,7 @@ export const ofUnsimulatedDisks = (world: World, exposed: readonly Vm[]): Partia
     workingHours: 0,
     cause: 'they are on local disks',
     shown: null,
+    isOfLocalDisks: true as const,
   };
   if (areBackupsUnknown(world))
     return {

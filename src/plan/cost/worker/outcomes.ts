@@ -2,7 +2,13 @@
 import { StagedSetup } from '../../risks/worker/staged-setup.ts';
 import { type ImportFindings, staysDown, longestMs } from '../../risks/model/analysis.ts';
 import { worstOutcomeOf } from '../model/judge.ts';
-import { FAILURES, type FailureKind, type FailureOutcome, type FailureOutcomes } from '../model/table.ts';
+import {
+  FAILURES,
+  type FailureKind,
+  type FailureOutcome,
+  type FailureOutcomes,
+  partOf,
+} from '../model/table.ts';
 import { ofUnsimulatedDisks } from './local-disks.ts';
 import { analysisOf, verdictsOnVmware } from './on-vmware.ts';
 import { CAUSES, readerOf, unharmed, WITHOUT_SPARE } from './read-play.ts';
@@ -156,11 +162,14 @@ const worstIn = (
   each: readonly FailureOutcome[],
   isOnVmware: boolean,
 ): FailureOutcome => {
-  const cases = [...each.toSorted((a, b) => b.machines - a.machines), unharmed(kind)];
+  const cases = [
+    ...each.toSorted((a, b) => +!a.isOfLocalDisks - +!b.isOfLocalDisks || b.machines - a.machines),
+    unharmed(kind),
+  ];
   const played = worstOutcomeOf(cases);
+  const beyond = beyondPlay(design, played, isOnVmware);
   const worst = worstOutcomeOf([
-    played,
-    ...beyondPlay(design, played, isOnVmware),
+    ...(kind === 'array' ? [...beyond, played] : [played, ...beyond]),
     ...singleLinkOutcomes(design, kind, isOnVmware),
   ]);
   const bound = boundOf(design, worst);
@@ -168,9 +177,12 @@ const worstIn = (
     bound && worst.services?.map((it) => ({ ...it, cases: it.cases.map((one) => ({ ...one, ...bound })) }));
   const excess =
     kind === 'host' && !worst.assumed.includes('serverStopsMinutes') && exceededLimitIn(design, isOnVmware);
-  const ofWhole =
-    worst.shown?.strike.part && worstOutcomeOf(cases.filter(({ shown }) => !shown?.strike.part));
-  return { ...worst, ...bound, ...(services && { services }), ...(excess && { excess }), ofWhole };
+  const others = Map.groupBy(
+    cases.filter((it) => partOf(it) !== partOf(worst)),
+    partOf,
+  );
+  const otherParts = Array.from(others.values(), worstOutcomeOf);
+  return { ...worst, ...bound, ...(services && { services }), ...(excess && { excess }), otherParts };
 };
 
 /** The failures of a design are played one after another, so only the last one is kept. */

@@ -32,7 +32,7 @@ it('given single hosts with their own drives, then they own no array, and a loss
   const { scenario } = await designOf(exported('D:\\VMs'));
   const result = await proposalFor(withBackupOutside(scenario));
   const { yours, recommended } = result;
-  expect(yours.design.outcomes.storage).toMatchObject({
+  expect(yours.design.outcomes.array).toMatchObject({
     // The other host has room, so the restore waits for no disks: only 2 h to assess, and 4 h for the backup server.
     downtimeMs: expect.toSatisfy((ms: number) => ms > 6 * HOUR && ms < 6.5 * HOUR) as number,
     assumed: ['firstRestoreHours'],

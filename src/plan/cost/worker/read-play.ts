@@ -144,9 +144,12 @@ const shownOf = (
   return { strike, failure, cell };
 };
 
+const destroysLocalDisks = (world: World, { failure, subject }: Strike): boolean =>
+  failure === 'array' && subject !== null && isLocalDisks(named(world, 'arrays', subject)!);
+
 /** Returns the assumed times that a result is mostly made of. */
 const assumedIn = (world: World, strike: Strike, { waitsFor }: ServiceResult): FigureName[] => {
-  const isLocal = strike.failure === 'array' && isLocalDisks(named(world, 'arrays', strike.subject!)!);
+  const isLocal = destroysLocalDisks(world, strike);
   if (waitsFor === 'failover')
     return [isLocal || strike.failure === 'host' ? 'standbyMinutes' : 'siteDecisionMinutes'];
   if (waitsFor === 'restore' || waitsFor === 'installation') return ['firstRestoreHours'];
@@ -236,6 +239,7 @@ export const readerOf = (
         ),
       ),
       ...(cluster && { cluster }),
+      ...(destroysLocalDisks(world, strike) && { isOfLocalDisks: true as const }),
     };
     const each = play.services.map((result): FailureOutcome => {
       const { downtimeMs, lostWorkMs, waitsFor, overload, unknown } = result;

@@ -110,12 +110,12 @@ describe('the wholesaler', () => {
     expect(endings).toMatchInlineSnapshot(`
       [
         "Today: We run 3 services on 14 machines.",
-        "Results: Today, 4 of 12 results have no copy to restore.",
+        "Results: Today, 6 of 24 results have no copy to restore.",
         "Disaster: Ransomware.",
         "Recovery: After ransomware, no service comes back.",
         "Purchase: First, we would buy an immutable cloud backup.",
-        "Same disaster: After ransomware, 3 of 3 services miss a target.",
-        "After the purchase: With it, copies survive, but 7 of 12 results fall short.",
+        "Same disaster: Every service is back within about 5.8 days.",
+        "After the purchase: With it, copies survive, but 4 of 24 results fall short.",
         "Assumptions: Only a real test can confirm these times.",
       ]
     `);
@@ -123,8 +123,8 @@ describe('the wholesaler', () => {
 
   it('when ransomware has a time, then the stage and each board show its range', () => {
     const { beats } = talkAbout(wholesaler(), WHOLESALER);
-    // Half and three times the 131 h of Files.
-    expect(beats.get('Same disaster')!.figures.at(-1)!.value).toMatch(/^3\sdays to 16\sdays$/);
+    // Half and three times the 5.8 days of the other machines.
+    expect(beats.get('Same disaster')!.figures.at(-1)!.value).toMatch(/^3\sdays to 17\sdays$/);
     const notes = ['Results', 'Purchase', 'After the purchase'].map((it) => beats.get(it)!.board!.note!);
     expect(notes.map((it) => it.includes('half to three times'))).toEqual([false, true, true]);
   }, 120_000);
@@ -139,7 +139,7 @@ describe('the wholesaler', () => {
     const setup = checked({ ...toFile({ ...WHOLESALER, services }), backupStores: [weekly] });
     const { beats } = talkAbout(tableOf(setup), setup);
     const rows = beats.get('Purchase')!.board!.rows.map(({ cells }) => cells.map(({ value }) => value));
-    expect(rows[0].join(', ')).toMatch(/, ✗ loses \d+\sdays, loses \d+\s(min|h)$/);
+    expect(rows[0].join(', ')).toMatch(/^Fire, ✗ loses 14\sdays, loses 2\sdays$/);
     expect(rows.filter(([, today, withIt]) => today === withIt)).toEqual([]);
     expect(beats.get('Same disaster')!.result).not.toBe(beats.get('Recovery')!.result);
     expect(beats.get('Recovery')!.figures).toContainEqual(expect.objectContaining({ label: 'of work lost' }));

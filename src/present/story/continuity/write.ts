@@ -31,6 +31,7 @@ import { capitalizeFirst } from '../../../simulation/domain/text/listed.ts';
 import { paperLeadOf } from '../../../plan/runbook/model/paper-lead.ts';
 import { cellsOfPlay } from '../../../simulation/domain/failures/column.ts';
 import { worstDisasterOf } from '../../../plan/risks/model/table/rows.ts';
+import { OTHER_MACHINES } from '../../../simulation/domain/failures/rows.ts';
 
 type Beat = StoryInput['beats'][number];
 
@@ -199,7 +200,7 @@ export const continuityStory = (
     beats: [
       {
         title: 'Today',
-        screen: `We run ${formatQuantity(table.services.length, 'service')} on ${formatQuantity(table.machines, 'machine')}.`,
+        screen: `We run ${formatQuantity(table.services.filter(({ name }) => name !== OTHER_MACHINES).length, 'service')} on ${formatQuantity(table.machines, 'machine')}.`,
         say: 'A service is what people do, such as taking orders. We simulated six failures, and the recovery from each.',
       },
       resultsBeat('Results', 'Today', table),

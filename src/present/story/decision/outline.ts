@@ -4,7 +4,7 @@ import { judgeOutcome, type JudgedOutcome } from '../../../plan/cost/model/judge
 import type { DecisionToPresent } from '../../../plan/cost/model/to-present.ts';
 import { comparesYours, type DesignColumn, type Recommendation } from '../../../plan/cost/model/recommend.ts';
 import { isStillDue } from '../../../plan/cost/model/still-due.ts';
-import { FAILURES, NO_WAY_BACK } from '../../../plan/cost/model/table.ts';
+import { FAILURES, NO_WAY_BACK, sameFailureIn } from '../../../plan/cost/model/table.ts';
 import type { Targets } from '../../../simulation/domain/targets/targets.ts';
 import { formatQuantity } from '../../../lib/format/format.ts';
 
@@ -22,10 +22,7 @@ export type Outline = DecisionToPresent & {
   chosen: Contender;
 };
 
-/**
- * The failure that misses its target and costs most. If none does, the one that boards ask about first. Hosts and
- * switches share a cell of Cost, in which an unknown result of one would hide the loss from the other.
- */
+/** The failure that misses its target and costs most. If none does, the one that boards ask about first. */
 const costliestIn = ({ design: { outcomes } }: DesignColumn, targets: Targets | null): JudgedOutcome => {
   const all = FAILURES.map((kind) => judgeOutcome(outcomes[kind]!, targets));
   // The paper gives patching no price, because it is done when it harms least.
@@ -68,7 +65,10 @@ export const outlineOf = (request: DecisionToPresent): Outline => {
     ? alternativeTo(column, decision)
     : { name: isRunning ? 'Today' : open.design.isProposed ? 'Assumed' : 'First plan', column: open };
   const today = { ...other, outcome: costliestIn(other.column, targets) };
-  const outcome = judgeOutcome(column.design.outcomes[today.outcome.kind]!, targets);
+  const outcome = judgeOutcome(
+    sameFailureIn(column.design.outcomes[today.outcome.kind]!, today.outcome),
+    targets,
+  );
   const chosen =
     column === today.column ? today : { name: recommended ? 'Proposed' : 'At best', column, outcome };
   return { ...request, isRunning, isPurchase, today, chosen };

@@ -31,6 +31,7 @@ import {
   readWordsIn,
 } from './wording.ts';
 import { capitalizeFirst } from '../../../simulation/domain/text/listed.ts';
+import { FAILURE_LABELS } from '../../../simulation/domain/failures/strike.ts';
 
 type Table = NonNullable<StoryInput['beats'][number]['table']>;
 type Payments = Pick<Bill, 'now' | 'perYear'>;
@@ -115,7 +116,7 @@ export const remainingTable = (outline: Outline): Table => {
       cell.lostWorkMs > 0 && isDescribed && `${roundedTimeText(cell.lostWorkMs)} of work lost`,
     ];
     const detail = Number.isFinite(cell.downtimeMs) ? parts.filter(Boolean).join(', ') : spokenDowntime(cell);
-    return { label: TARGET_ROW_LABELS[row], detail };
+    return { label: FAILURE_LABELS[cell.kind], detail };
   });
   const attack = outline.chosen.column.design.outcomes.site?.attack;
   if (attack && attack.downtimeMs !== 0)

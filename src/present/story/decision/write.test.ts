@@ -72,7 +72,7 @@ describe('a list without hosts', () => {
     const texts = textsOf(talk);
     expect([today, chosen].map(({ column }) => column.design.phrase)).toEqual(['one host', 'two nodes']);
     expect(texts[0]).toMatch(/^We need hosts for 6 machines\./);
-    expect(texts[2]).toMatch(/^With 1 host: .* stops 6 machines.* about 1[67]\.\d h/);
+    expect(texts[2]).toMatch(/^With 1 host: .* stops 6 machines.* about 9\.\d h/);
     const more = (chosen.column.bill.total - today.column.bill.total).toLocaleString('en-US');
     expect(texts[5]).toContain(`For $${more} more, the proposal meets our targets.`);
     expect(JSON.stringify(talk.file.beats)).not.toMatch(/first plan|today/i);

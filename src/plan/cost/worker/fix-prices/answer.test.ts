@@ -5,6 +5,7 @@ import {
   CHANGES,
   type Change,
   type ChangeKind,
+  PROTECTION_KINDS,
 } from '../../../../simulation/domain/replay/changes.ts';
 import type { Scenario } from '../../../../simulation/domain/scenario.ts';
 import type { FixCandidate } from '../../../../simulation/domain/replay/applied-change.ts';
@@ -87,7 +88,10 @@ const differenceOf = (before: Scenario, after: Scenario) => {
   return { price: fixed.total - old.total, purchase: fixed.now - old.now };
 };
 
-it.each(CHANGE_KINDS.filter((kind) => kind !== 'newestVersion'))(
+// Backups and replicas have prices of their own.
+const BILLED = CHANGE_KINDS.filter((kind) => !PROTECTION_KINDS.some((it) => it === kind));
+
+it.each(BILLED.filter((kind) => kind !== 'newestVersion'))(
   'given the change %s, then its price is the difference that Cost shows',
   (kind) => {
     const { before, after, change } = caseOf(kind);

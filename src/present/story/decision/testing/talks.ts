@@ -5,7 +5,7 @@ import { outcomeTimeText } from '../../../../plan/cost/model/cell-text.ts';
 import { judgeOutcome } from '../../../../plan/cost/model/judge.ts';
 import { recommend, type Requirements } from '../../../../plan/cost/model/recommend.ts';
 import { acceptedRisks } from '../../../../plan/cost/model/remaining.ts';
-import type { DesignTable, FailureOutcome } from '../../../../plan/cost/model/table.ts';
+import { type DesignTable, type FailureOutcome, sameFailureIn } from '../../../../plan/cost/model/table.ts';
 import { TARGET_ROWS } from '../../../../simulation/domain/targets/targets.ts';
 import { decisionOf } from '../../../../plan/cost/model/text.ts';
 import { amountText, roughText } from '../../../../simulation/domain/business-figures/amount-text.ts';
@@ -83,7 +83,7 @@ const expectedIn = ({ outline: { decision, workingHour, today } }: Talk): Record
       ...(isPriced ? [roughText(worst * workingHour, decision.currency)] : []),
     ],
     Proposal: [amount(now), amount(perYear)],
-    'Same failure': [printed(best.design.outcomes[kind]!)],
+    'Same failure': [printed(sameFailureIn(best.design.outcomes[kind]!, today.outcome))],
     Targets: TARGET_ROWS.flatMap((row) => [today.column, best].map(({ cells }) => printed(cells[row]!))),
     Risks: risks.flatMap(({ title, harm }) => [title, ...(/(?<=\().*(?=\))/.exec(harm) ?? [])]),
     Cheaper: rival ? [total, rival.bill.total, total - rival.bill.total].map(amount) : [],

@@ -122,6 +122,7 @@ const sections: Record<string, () => Promise<Row[]>> = {
   disasters: disasterRows,
   continuity: continuityRows,
   diagnose: async () => ENGINE_MEASURES.diagnose(),
+  table: async () => ENGINE_MEASURES.table(),
   commands: async () => ENGINE_MEASURES.commands(),
   chromium: () => inBrowser((browser) => chromiumRows(browser, quick)),
   app: appRows,

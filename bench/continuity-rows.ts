@@ -1,4 +1,4 @@
-/** The table of Continuity against the verdict of Risks, its growth with the company, and the drills made from it. */
+/** The table of Risks against All failures, its growth with the company, and the drills made from it. */
 import { runToCompletion } from '../src/lib/slices.ts';
 import { riskTableOf } from '../src/plan/risks/worker/table/table.ts';
 import { savedAtStart } from '../src/plan/risks/worker/job.ts';
@@ -97,7 +97,7 @@ export const continuityRows = (): Promise<Row[]> => {
   return Promise.resolve([
     {
       ...infoRow(
-        'Continuity’s table for the wholesaler, relative to the verdict of Risks',
+        'the table of Risks for the wholesaler, relative to All failures',
         small / verdict,
         'times',
         how(small, verdict),
@@ -113,12 +113,7 @@ export const continuityRows = (): Promise<Row[]> => {
       ),
       must: 30,
     },
-    infoRow(
-      'the wholesaler’s table with its three purchases',
-      tableMs(wholesaler, false),
-      'ms',
-      'processor time',
-    ),
+    infoRow('the wholesaler’s table with its fixes', tableMs(wholesaler, false), 'ms', 'processor time'),
     ...practiceRows('the wholesaler', wholesaler),
     ...practiceRows('400 VMs', grown(wholesaler)),
   ]);

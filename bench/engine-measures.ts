@@ -19,5 +19,6 @@ export const ENGINE_MEASURES = {
   designs: measure('designs'),
   plan: measure('plan'),
   diagnose: measure('fire-150', 'fire-1500', 'ransomware-150', 'ransomware-1500'),
+  table: measure('table-150', 'table-1500'),
   commands: measure('continuity-15', 'continuity-150', 'recommend-15', 'recommend-150'),
 };

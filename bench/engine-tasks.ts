@@ -15,6 +15,8 @@ import { companyFile, ordersFor, type CompanyEvent } from '../src/testing/datace
 import type * as Inquiries from '../src/plan/cost/worker/questions/inquire.ts';
 import type * as Designs from '../src/plan/cost/worker/table.ts';
 import type * as Exports from '../src/plan/cost/worker/testing/exports.ts';
+import type * as Tables from '../src/plan/risks/worker/table/table.ts';
+import { runToCompletion } from '../src/lib/slices.ts';
 import type * as Jobs from '../src/plan/risks/worker/job.ts';
 import type * as Inventories from '../src/plan/risks/worker/testing/inventories.ts';
 import { PRESETS } from '../src/simulation/domain/targets/targets.ts';
@@ -164,6 +166,23 @@ const designs = async (): Promise<Row[]> => {
 
 type Command = (args: Arguments.RunArguments, environment: CliEnvironment) => number | Promise<number>;
 
+const companyOf = (machines: number): object =>
+  file ? (JSON.parse(readFileSync(file, 'utf8')) as object) : companyFile(machines);
+
+/** The table of Risks without its fixes, or the table of Continuity in a checkout that has that instead. */
+const table = (machines: number) => async (): Promise<Row[]> => {
+  const { parseScenario } = await moduleAt<typeof Parser>('src/simulation/scenario/parse.ts');
+  const tables = await moduleAt<Partial<Record<string, typeof Tables.riskTableOf>>>(
+    'src/plan/risks/worker/table/table.ts',
+    'src/plan/continuity/worker/table.ts',
+  );
+  const read = parseScenario(companyOf(machines));
+  if (!read.ok) throw new Error(read.problems[0].reason);
+  const play = (tables.riskTableOf ?? tables.continuityOf)!;
+  const ms = msOf(() => runToCompletion(play({ setup: read.scenario, withoutPurchases: true }, () => [])));
+  return [infoRow(`the table of Risks, ${formatCount(machines)} VMs`, ms, 'ms', 'once, without the start')];
+};
+
 /** A command on a company, in code that is loaded but has not run. A third argument names a file to use instead. */
 const command = (words: string, machines: number, event?: CompanyEvent) => async (): Promise<Row[]> => {
   const [name, ...options] = words.split(' ');
@@ -176,8 +195,7 @@ const command = (words: string, machines: number, event?: CompanyEvent) => async
   if (!read.ok) throw new Error(read.reason);
   const run: Command =
     { continuity: runContinuity, recommend: runRecommend }[name] ?? ((_, it) => lab(args, it));
-  const company = file ? (JSON.parse(readFileSync(file, 'utf8')) as object) : companyFile(machines);
-  const bytes = Buffer.from(JSON.stringify({ ...company, ...(event && ordersFor(event)) }));
+  const bytes = Buffer.from(JSON.stringify({ ...companyOf(machines), ...(event && ordersFor(event)) }));
   const before = process.threadCpuUsage();
   const code = await run(read.value, { read: () => bytes, write: () => {}, out: () => {}, err: () => {} });
   const { user, system } = process.threadCpuUsage(before);
@@ -192,6 +210,8 @@ const TASKS = {
   'fire-1500': command('diagnose --until 5m', 1_500, 'a fire'),
   'ransomware-150': command('diagnose --until 5m', 150, 'ransomware'),
   'ransomware-1500': command('diagnose --until 5m', 1_500, 'ransomware'),
+  'table-150': table(150),
+  'table-1500': table(1_500),
   'continuity-15': command('continuity', 15),
   'continuity-150': command('continuity', 150),
   'recommend-15': command(RECOMMEND, 15),

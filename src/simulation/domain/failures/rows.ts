@@ -7,6 +7,7 @@ import { allowedFor, type ServiceRow } from './judge.ts';
 import { hasOwnTargets } from '../targets/own-targets.ts';
 
 export const OTHER_MACHINES = 'Other machines';
+export const ALL_MACHINES = 'All machines';
 
 /** Returns one service for the machines that have no known role, as in an import. It is down while any of them is. */
 const placeholderIn = (setup: Scenario): ScenarioService | undefined => {
@@ -18,7 +19,7 @@ const placeholderIn = (setup: Scenario): ScenarioService | undefined => {
     ...(setup.servers ?? []).flatMap(({ vm }) => vm ?? []),
   ]);
   const vms = setup.vms.flatMap(({ name, state }) => (state === 'running' && !known.has(name) ? name : []));
-  const name = freeName(rows.length > 0 ? OTHER_MACHINES : 'All machines', rows);
+  const name = freeName(rows.length > 0 ? OTHER_MACHINES : ALL_MACHINES, rows);
   return vms.length > 0 ? { ...newServiceRow(setup, name), vms, split: true } : undefined;
 };
 

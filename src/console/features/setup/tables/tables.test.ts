@@ -351,7 +351,9 @@ it('given a proposal and rows that were only named, then each value that can be 
         .slice(1)
         .flatMap((column) => {
           const field = column.kind === 'check' ? null : column.field(row, workspace);
-          return field?.write && !field.isAssumed && !/^(|Any|Unknown)$/.test(field.text) ? column.title : [];
+          return field?.write && !field.isAssumed && !/^(|Any|Default|Unknown)$/.test(field.text)
+            ? column.title
+            : [];
         }),
     ),
   );

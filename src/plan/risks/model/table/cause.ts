@@ -10,7 +10,6 @@ import { spanText, roundedTimeText } from '../../../../simulation/domain/targets
 import type { Cell, Play, Wait, DownReason } from '../../../../simulation/domain/failures/outcome.ts';
 import { phraseOf, afterText, spokenName } from './text.ts';
 import { formatQuantity, formatPercent } from '../../../../lib/format/format.ts';
-import { OTHER_MACHINES } from '../../../../simulation/domain/failures/rows.ts';
 
 export const playIn = ({ columns }: RiskTable, strike: Strike): Play =>
   playOf(columns[strike.failure]!, strike)!;
@@ -95,7 +94,7 @@ export const causeOf = (table: RiskTable, cell: Cell): string => {
   const { service, waitsFor, strike, misses, needsDirectory, unknown, overload } = cell;
   const [play, name] = [
     playIn(table, strike),
-    service === OTHER_MACHINES ? capitalizeFirst(spokenName(service)) : service,
+    spokenName(service) === service ? service : capitalizeFirst(spokenName(service)),
   ];
   if (unknown) return unknown === 'files' ? play.doubt!.text : unknownCause(table, unknown);
   if (waitsFor === 'noCopy') return noCopyCause(table, [strike]);

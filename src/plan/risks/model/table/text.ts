@@ -4,7 +4,7 @@ import { HOUR } from '../../../../simulation/domain/units.ts';
 import type { FailureKind, FailingPart, Strike } from '../../../../simulation/domain/failures/strike.ts';
 import { roundedTimeText, spanText, limitText } from '../../../../simulation/domain/targets/time-text.ts';
 import type { Allowed } from '../../../../simulation/domain/failures/judge.ts';
-import { OTHER_MACHINES } from '../../../../simulation/domain/failures/rows.ts';
+import { OTHER_MACHINES, ALL_MACHINES } from '../../../../simulation/domain/failures/rows.ts';
 
 const PHRASES: Record<FailureKind | FailingPart, string> = {
   host: 'a host failure',
@@ -32,7 +32,7 @@ export const afterText = (kind: Kind): string =>
 
 /** A row as the subject of a sentence, which it does not begin. */
 export const spokenName = (row: string): string =>
-  row === OTHER_MACHINES ? 'a machine without a service' : row;
+  row === OTHER_MACHINES ? 'a machine without a service' : row === ALL_MACHINES ? 'a machine' : row;
 
 const ASSUMED_WAITS: ReadonlySet<Wait> = new Set([
   'hardware',

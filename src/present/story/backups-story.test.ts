@@ -1,7 +1,7 @@
 /** The story about the wholesaler says what Risks says about that sample. */
 import { expect, it } from 'vitest';
 import { playIn } from '../../plan/risks/model/table/cause.ts';
-import { downtimeText, returnText } from '../../plan/risks/model/table/text.ts';
+import { returnText } from '../../plan/risks/model/table/text.ts';
 import { tableOf } from '../../plan/risks/worker/table/testing/tables.ts';
 import { productDatacenter } from '../../testing/datacenters/product-datacenters.ts';
 import { once } from '../../testing/once.ts';

@@ -18,7 +18,7 @@ import { DAY, HOUR, type SimMs } from '../../simulation/domain/units.ts';
 import { answer } from '../../simulation/engine/answers/queries.ts';
 import { machineOutages } from '../../simulation/engine/business/figures/losses.ts';
 import { allEvents } from '../../simulation/engine/kernel/history.ts';
-import { createEngine, fork, restoreEngine } from '../../simulation/engine/engine.ts';
+import { fork, restoreEngine } from '../../simulation/engine/engine.ts';
 import { accepted } from '../../simulation/engine/testing/run.ts';
 import { productDatacenter } from '../datacenters/product-datacenters.ts';
 import { SAMPLE_NAMES } from '../picture/film-cases.ts';

@@ -1,7 +1,7 @@
 /** Recommends the cheapest design that meets the targets. Failure rates play no part. */
 
 import type { Inquiry } from './questions/inquiry.ts';
-import { MINUTE } from '../../../simulation/domain/units.ts';
+import { MINUTE, MINUTE } from '../../../simulation/domain/units.ts';
 import { type JudgedOutcome, type OutcomeCells, outcomeCellsOf, missedTargetsIn } from './judge.ts';
 import { isStillDue } from './still-due.ts';
 import {
@@ -231,7 +231,11 @@ const allUntestedIn = (all: readonly DesignColumn[]): DesignColumn[] => {
   const best = bestOf(all)!;
   const cheaper = best.missed.length === 0 ? all.filter(({ bill }) => bill.total < best.bill.total) : [];
   return cheaper.filter(({ design, missed, cells }) =>
-    missed.every((row) => cells[row]!.status === 'unknown' && (design.clusters ?? cells[row]!.lacksStore)),
+    missed.every((row) => {
+      const { status, lacksStore, target } = cells[row]!;
+      const isTooLate = (lacksStore?.replaceMs ?? 0) > (target.minutes ?? Infinity) * MINUTE;
+      return status === 'unknown' && !isTooLate && (design.clusters ?? lacksStore);
+    }),
   );
 };
 

@@ -61,9 +61,9 @@ export type FailureOutcome = {
   gap?: InventoryGap;
   /**
    * Machines need a backup, and the datacenter names no store, as a file from before the stores does. That leaves the
-   * downtime unknown.
+   * downtime unknown. `replaceMs`: how long a restore would wait for hardware, if none is left.
    */
-  lacksStore?: { missing: MissingEntry };
+  lacksStore?: { missing: MissingEntry; replaceMs?: SimMs };
   /** An array is down until its repair, and keeps its data. */
   keepsData?: true | undefined;
   /** Only with `site`: what ransomware does to the same design. It has no row and no target. */

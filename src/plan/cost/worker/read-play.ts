@@ -25,7 +25,7 @@ import { isHighlyAvailable } from '../../../simulation/replay/play/failures/reas
 import { withCauses } from '../../risks/worker/imported.ts';
 import type { FigureName } from '../../../simulation/domain/business-figures/money.ts';
 import { isLocalDisks } from '../../../simulation/domain/storage/local-disks.ts';
-import { repairFigureOf } from '../../../simulation/replay/play/failures/everyday.ts';
+import { repairFigureOf, repairMsOf } from '../../../simulation/replay/play/failures/everyday.ts';
 import { formatPercent } from '../../../lib/format/format.ts';
 import { listed } from '../../../simulation/domain/text/listed.ts';
 import { hoursLostIn } from './hours-lost.ts';
@@ -185,6 +185,7 @@ const MAX_NAMED = 2;
 const withoutTime = (
   { strike, withoutCopy, hit }: Play,
   { unknown, lostWorkMs }: ServiceResult,
+  world: World,
 ): Partial<FailureOutcome> => {
   const none = { assumed: [], workingHours: 0 };
   if (unknown && unknown !== 'files')
@@ -192,7 +193,11 @@ const withoutTime = (
       ...none,
       downtimeMs: null,
       lostWorkMs: 0,
-      lacksStore: { missing: unknown },
+      lacksStore: {
+        missing: unknown,
+        replaceMs:
+          strike.failure === 'site' && Object.keys(world.sites).length < 2 ? repairMsOf(world, strike) : 0,
+      },
       note: MISSING_NOTES[unknown],
     };
   if (lostWorkMs !== null) return { ...none, downtimeMs: null, note: 'not recovered' };
@@ -251,7 +256,7 @@ export const readerOf = (
         waitsFor,
         assumed: assumedIn(world, strike, result),
         ...(overload && { overload }),
-        ...((unknown || downtimeMs === null || lostWorkMs === null) && withoutTime(play, result)),
+        ...((unknown || downtimeMs === null || lostWorkMs === null) && withoutTime(play, result, world)),
       };
     });
     const services = rows.map(({ name }, i) => {

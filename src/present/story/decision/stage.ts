@@ -2,10 +2,8 @@
  * Turns a design of Cost into a datacenter file, and one of its failures into the actions of a beat. It rehearses that
  * beat, so that a picture never contradicts the figures of Cost that stand above it.
  */
-import { planSetupOf } from '../../../plan/risks/worker/setup.ts';
-import { jobOf } from '../../../plan/cost/worker/open.ts';
+import { setupOfDesign } from '../../../plan/cost/worker/open.ts';
 import { foundFaults } from '../../../simulation/domain/import/found-faults.ts';
-import { openForAnalysis } from '../../../plan/risks/worker/open.ts';
 import { Testbed } from '../../../plan/risks/worker/testbed.ts';
 import { waitsForRepair } from '../../../plan/cost/model/remaining.ts';
 import type { DesignSource, FailureOutcome } from '../../../plan/cost/model/table.ts';
@@ -98,7 +96,7 @@ const failureIn = (engine: Engine, origins: Scenario, outcome: FailureOutcome): 
 
 /** `job` has the open datacenter, from which `source` derives the design. */
 export const stageDesign = (job: RisksJob, source: DesignSource, outcome: FailureOutcome): StagedDesign => {
-  const setup = planSetupOf(openForAnalysis(jobOf(job, source).saved));
+  const setup = setupOfDesign(job, source);
   const scenario: Scenario = {
     ...setup,
     // Figures of its own keep a presenter from entering others, which the written amounts would not follow.

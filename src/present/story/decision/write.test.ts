@@ -115,7 +115,7 @@ describe('two nodes on one switch', () => {
     expect(textsOf(talk).at(-1)).toMatch(/^Buy nothing\. Today’s design meets our targets\. Due now \$0 /);
   });
 
-  it('given a machine that the user has turned off, then the talk begins with that, and counts the others', () => {
+  it('given a machine that the user has turned off, then the talk plays the setup, as Cost does', () => {
     const engine = createEngine(scenario);
     engine.runUntil(MINUTE);
     const action = { at: MINUTE, name: 'turnOffVm', args: { vm: 'vm:1' } } as const;
@@ -124,9 +124,8 @@ describe('two nodes on one switch', () => {
     const job = { saved: savedOf(scenario, engine.world, [action]) };
     const talk = talkAbout(job, designTableOf(job)!, STANDARD);
     expect(faultsOf(talk)).toEqual([]);
-    expect(JSON.stringify(talk.file)).toMatch(/"name":"FILE01"((?!"name").)*"state":"off"/);
     expect(talk.file.beats[1]).toMatchObject({
-      result: expect.stringMatching(/^Today: a switch failure stops 3.machines for/) as unknown,
+      result: expect.stringMatching(/^Today: a switch failure stops 4.machines for/) as unknown,
       expect: [{ unavailable: 4 }],
     });
   });

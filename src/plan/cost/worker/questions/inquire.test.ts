@@ -162,7 +162,7 @@ it('given hosts in several sites and a target for the loss of one, then the pape
   const result = await proposalFor(scenario, { targets: PRESETS.critical.targets });
   const { yours, recommended } = result;
   expect(orderIn(result).join()).toMatch(/a replica site with .*, besides our present sites/);
-  expect(yours.cells.site).toMatchObject({ status: 'missed', note: 'as one site' });
+  expect(yours.cells.site).toMatchObject({ status: 'unknown', note: 'as one site' });
   expect(recommended!.design.caveats.join()).toMatch(/Replicating between our present sites is not tested/);
 });
 

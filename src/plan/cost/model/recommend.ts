@@ -1,7 +1,7 @@
 /** Recommends the cheapest design that meets the targets. Failure rates play no part. */
 
 import type { Inquiry } from './questions/inquiry.ts';
-import { MINUTE, MINUTE } from '../../../simulation/domain/units.ts';
+import { MINUTE } from '../../../simulation/domain/units.ts';
 import { type JudgedOutcome, type OutcomeCells, outcomeCellsOf, missedTargetsIn } from './judge.ts';
 import { isStillDue } from './still-due.ts';
 import {

@@ -9,6 +9,7 @@ import { expectedIntervals, problemsNow } from '../../engine/business/services/s
 import { named } from '../../engine/checks/names.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { Tally } from './tally.ts';
+import { backAfter } from '../../domain/failures/back-after.ts';
 
 /** Keeps a result while `keyOf` stays the same, because it covers all services, and a drill reads each in every frame. */
 const cached = <T>(keyOf: (world: World) => unknown, calculate: (world: World, tally: Tally) => T) => {
@@ -57,8 +58,8 @@ export const ofNamedService = (world: World, tally: Tally, name: string) => {
     available: () => outages().every((run) => run.at(-1)!.to <= world.now),
     downtime: () => lengths().reduce((sum, ms) => sum + ms, 0),
     backAfter: () => {
-      const { servicesAt } = tally.since;
-      return Math.min(world.now, outages().at(-1)?.at(-1)!.to ?? servicesAt) - servicesAt;
+      const stops = outages().map((run) => ({ from: run[0].from, to: Math.min(world.now, run.at(-1)!.to) }));
+      return backAfter(stops, tally.since.servicesAt).ms;
     },
     longest: () => Math.max(0, ...lengths()),
     workLost: () => lossesIn(world, tally).get(name)!.lostWorkMs ?? Infinity,

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import FULL_PAIR from './testing/full-pair.json' with { type: 'json' };
 import {
   type OwnStep,
   type RunbookFailure,
@@ -21,7 +22,7 @@ import type { RiskTable } from '../../model/table/table.ts';
 import { cellAt, tableOf, runbookColumnsIn, offerFor } from './testing/tables.ts';
 import { worstDisasterOf } from '../../model/table/rows.ts';
 import { worstFirst } from '../../../../simulation/domain/failures/column.ts';
-import type { Cell } from '../../../../simulation/domain/failures/outcome.ts';
+import type { Cell, Play } from '../../../../simulation/domain/failures/outcome.ts';
 import type { SideFrame } from '../../../../simulation/protocol/what-if.ts';
 import { askTable } from './client.ts';
 import { checked } from '../../../../testing/datacenters/own-company.ts';
@@ -290,6 +291,15 @@ describe('given the everyday failures', () => {
       ['failover', 0.2, 5],
       ['hardware', 5.5, 5],
       ['hardware', 5.5, 0],
+    ]);
+  });
+
+  it('when machines move back after the repair, then only the services that lacked memory wait for it', () => {
+    const { plays } = tableOf(checked(FULL_PAIR), true).columns.host!;
+    const hours = ({ services }: Play) => services.map(({ downtimeMs }) => Math.round(downtimeMs! / HOUR));
+    expect(plays.slice(0, 2).map(hours)).toEqual([
+      [0, 0, 9, 9],
+      [9, 0, 0, 0],
     ]);
   });
 

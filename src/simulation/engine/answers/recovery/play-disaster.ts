@@ -36,8 +36,9 @@ import { neededBy, vmsOfMember } from './rebuild-order.ts';
 import { Unknowns } from './unknown.ts';
 import { Rehearsal, UNNOTICED_MS, type TakenOrder } from './rehearsal.ts';
 import { hostScheduleIn } from './disaster-steps.ts';
-import { stopsUsers } from '../../../domain/services/intervals.ts';
+import { stopsUsers, runsOf } from '../../../domain/services/intervals.ts';
 import { decisionAfter } from './failover-decision.ts';
+import { backAfter } from '../../../domain/failures/back-after.ts';
 
 type Machine = World['vms'][string];
 type Loss = Omit<MachineOutcome, 'vm' | 'downtimeMs'>;
@@ -199,8 +200,12 @@ function* servicesAfter(
   const sure = lossesByService(world, known, unknowns.isDirectoryLost && !unknowns.ofDirectory);
   return presentServices(world).map(({ name, machines: own, role }): ServiceOutcome => {
     const ms = sumOf(downs.get(name) ?? [], ({ from, to }) => to - from);
-    const last = downs.get(name)?.at(-1);
-    const backMs = last && !isPlanned ? last.to - failsAt : ms;
+    const runs = runsOf(downs.get(name) ?? [], () => true);
+    const back = backAfter(
+      runs.map((run) => ({ ...run.at(-1)!, from: run[0].from })),
+      failsAt,
+    );
+    const [last, backMs] = isPlanned ? [downs.get(name)?.at(-1), ms] : [back.last, back.ms];
     // A cluster of 2008 needs the directory, too.
     const lacksDirectory = unknowns.isDirectoryLost && ms === Infinity;
     const loss = lacksDirectory ? NO_COPY_LEFT : losses.get(name)!;
@@ -285,8 +290,8 @@ const downtimesIn = (play: Rehearsal, failsAt: SimMs, isPlanned: boolean): ((vm:
     const stops = Map.groupBy(play.interruptions(), ({ vm }) => vm);
     return (vm) => sumOf(stops.get(vm) ?? [], ({ ms }) => ms);
   }
-  const backAt = play.lastReturns();
-  return (vm) => (backAt.get(vm) ?? failsAt) - failsAt;
+  const ended = play.endedStops(failsAt);
+  return (vm) => backAfter(ended.get(vm) ?? [], failsAt).ms;
 };
 
 const hostSchedule = (before: World, fault: Fault | null) =>

@@ -172,9 +172,17 @@ export class Rehearsal {
     return down;
   }
 
-  /** Returns when each virtual machine last became available. */
-  lastReturns(): Map<VmId, SimMs> {
-    return new Map(this.#changes.flatMap(({ vm, at, isDown }) => (isDown ? [] : [[vm, at] as const])));
+  /** Returns the stops of each machine that have ended. One that was under way begins at `since`. */
+  endedStops(since: SimMs): Map<VmId, { from: SimMs; to: SimMs }[]> {
+    return new Map(
+      Array.from(
+        Map.groupBy(this.#changes, ({ vm }) => vm),
+        ([vm, own]) => [
+          vm,
+          own.flatMap(({ isDown, at }, i) => (isDown ? [] : { from: own[i - 1]?.at ?? since, to: at })),
+        ],
+      ),
+    );
   }
 
   /** Returns which virtual machines went down, and when. A live migration is too short to count. */

@@ -17,6 +17,7 @@ import { sumOf } from '../../../../../lib/format/numbers.ts';
 import { UNNOTICED_MS } from '../../../../../simulation/engine/answers/recovery/rehearsal.ts';
 import type { VmId } from '../../../../../simulation/domain/ids.ts';
 import { pricesOf } from '../../../../cost/worker/fix-prices/answer.ts';
+import { backAfter } from '../../../../../simulation/domain/failures/back-after.ts';
 
 export const tableOf = (setup: Scenario, withoutPurchases = false): RiskTable =>
   runToCompletion(riskTableOf({ setup, withoutPurchases }, pricesOf));
@@ -44,8 +45,13 @@ export const downtimeIn = (
 ): ((row: string) => SimMs | null) => {
   const { stretches } = runToCompletion(expectedIntervals(world, FAILS_AT, Infinity, { contention: false }));
   const timeOf = (stops: readonly { from: SimMs; to: SimMs | null }[]) => {
-    const lengths = stops.map(({ from, to }) => (to ?? Infinity) - (isPlanned ? from : FAILS_AT));
-    return isPlanned ? sumOf(lengths, (ms) => (ms > UNNOTICED_MS ? ms : 0)) : Math.max(0, ...lengths);
+    const spans = stops.map(({ from, to }) => ({ from, to: to ?? Infinity }));
+    if (isPlanned) return sumOf(spans, ({ from, to }) => (to - from > UNNOTICED_MS ? to - from : 0));
+    const runs: typeof spans = [];
+    for (const span of spans.sort((a, b) => a.from - b.from))
+      if (runs.at(-1)?.to === span.from) runs.at(-1)!.to = span.to;
+      else runs.push(span);
+    return backAfter(runs, FAILS_AT).ms;
   };
   const ofMachine = (vm: VmId) =>
     timeOf([...world.outages.past.filter((it) => it.vm === vm), world.vms[vm].outage ?? []].flat());

@@ -15,13 +15,21 @@ import type { Cell, Column, Play } from '../../../../simulation/domain/failures/
 import { anyOf } from '../text.ts';
 import { cellsOfPlay } from '../../../../simulation/domain/failures/column.ts';
 import { OTHER_MACHINES } from '../../../../simulation/domain/failures/rows.ts';
+import { formatQuantity } from '../../../../lib/format/format.ts';
 
 const lacksCopy = ({ verdict }: Cell): boolean => verdict === 'noCopy';
 
+const servicesIn = (cells: readonly Cell[]): number =>
+  cells.filter(({ service }) => service !== OTHER_MACHINES).length;
+
+/** Such as `2 of 3 services`. Other machines are no service. */
+const shareText = (some: readonly Cell[], all: readonly Cell[]): string =>
+  `${servicesIn(some)} of ${formatQuantity(servicesIn(all), 'service')}${servicesIn(some) < some.length ? ' and other machines' : ''}`;
+
 /** Such as `no service comes back`. */
 export const strandedText = (cells: readonly Cell[], lost = cells.filter(lacksCopy)): string => {
-  if (lost.length === cells.length && cells.length > 1) return 'no service comes back';
-  if (lost.length > 2) return `${lost.length} of ${cells.length} services do not come back`;
+  if (servicesIn(lost) === servicesIn(cells) && lost.length > 1) return 'no service comes back';
+  if (lost.length > 2) return `${shareText(lost, cells)} do not come back`;
   return `${listed(lost.map(({ service }) => service))} ${lost.length > 1 || lost[0].service === OTHER_MACHINES ? 'do' : 'does'} not come back`;
 };
 
@@ -161,9 +169,7 @@ export const playHeadlineOf = (table: RiskTable, strike: Strike, timeOf = downti
   const time = timeOf(slowest, 'about ');
   if (missed.length === 0) return saying(`every service is back within ${time}`);
   const who =
-    missed.length === 1
-      ? `${spokenName(missed[0].service)} misses`
-      : `${missed.length} of ${cells.length} services miss`;
+    missed.length === 1 ? `${spokenName(missed[0].service)} misses` : `${shareText(missed, cells)} miss`;
   const loss =
     mostLostIn(cells) > 0 ? `, and up to ${roundedTimeText(mostLostIn(cells))} of work is lost` : '';
   return saying(`${who} a target`, sentences(`All are back within ${time}${loss}.`, cause));

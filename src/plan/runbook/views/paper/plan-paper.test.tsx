@@ -38,7 +38,11 @@ const resultsOf = (table: RiskTable) =>
     row.name,
     ...columnsIn(table).map(({ cells: { [i]: cell } }) => {
       const [{ time, loss }, { downtimeMs }] = [cellText(cell), cell.allowed];
-      return [time, cell.lostWorkMs !== 0 && loss, downtimeMs !== null && `target ${limitText(downtimeMs)}`]
+      const targets = [
+        downtimeMs !== null && limitText(downtimeMs),
+        cell.misses.lostWork && `loses ${limitText(cell.allowed.lostWorkMs!)}`,
+      ].filter(Boolean);
+      return [time, cell.lostWorkMs !== 0 && loss, targets.length > 0 && `target ${targets.join(', ')}`]
         .filter(Boolean)
         .join(' ');
     }),

@@ -10,13 +10,16 @@ import { FAILURE_LABELS } from '../../../../simulation/domain/failures/strike.ts
 
 function Result({ cell }: { cell: Cell }) {
   const [{ time, loss }, allowed] = [cellText(cell), allowedText(cell.allowed)];
+  const target = [cell.allowed.downtimeMs !== null && allowed.time, cell.misses.lostWork && allowed.loss]
+    .filter(Boolean)
+    .join(', ');
   return (
     <td data-label={FAILURE_LABELS[cell.failure]}>
       <div className="plan-paper-result" data-verdict={cell.verdict}>
         <VerdictMark verdict={cell.verdict} />
         <b>{time}</b>
         {loss && (cell.lostWorkMs !== 0 || cell.overload) && <small> {loss}</small>}
-        {cell.allowed.downtimeMs !== null && <small> target {allowed.time}</small>}
+        {target && <small> target {target}</small>}
       </div>
     </td>
   );

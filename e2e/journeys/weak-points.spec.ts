@@ -101,8 +101,8 @@ test('given each kind of design, then Risks stays within its limits, and a fix i
     await page.keyboard.press('Tab');
     await page.keyboard.press('Enter');
     await expect(card.getByRole('heading').first()).toContainText('MD3000i fails');
-    await heading('Ransomware').focus();
-    await page.keyboard.press('Tab');
+    await card.getByRole('button').first().focus();
+    await page.keyboard.press('Shift+Tab');
     await page.keyboard.press('ArrowRight');
     await page.keyboard.press('Enter');
     await expect(card.getByRole('heading').first()).toHaveText(/controller A of MD3000i fails/i);

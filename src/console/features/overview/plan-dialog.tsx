@@ -70,8 +70,12 @@ export function PlanDialog({ onClose }: { onClose: () => void }) {
       }
     >
       {isRunning && <InProgress steps={planned} />}
-      {!isRunning && !plan && <p className="ui-muted">{error?.detail ?? TRYING}</p>}
-      {!isRunning && !plan && <QueryProgress />}
+      {!isRunning && !plan && (
+        <>
+          <p className="ui-muted">{error?.detail ?? TRYING}</p>
+          <QueryProgress />
+        </>
+      )}
       {plan && (
         <div aria-busy={isOutdated}>
           <ol className="overview-plan">

@@ -13,9 +13,12 @@ export const longWork = createStore<LongWork>(() => ({ queries: {}, actions: nul
 
 /** Without a fraction, the query has ended. */
 export const noteQueryProgress = (name: QueryName, fraction?: number | null): void =>
-  longWork.setState(({ queries: { [name]: _, ...others } }) => ({
-    queries: fraction === undefined ? others : { ...others, [name]: fraction },
-  }));
+  longWork.setState(({ queries }) => {
+    const { [name]: _, ...others } = queries;
+    return {
+      queries: fraction === undefined ? others : { ...others, [name]: fraction },
+    };
+  });
 
 /** Counts actions that are about to be sent, or with `sent`, that are done with. */
 export const noteActions = ({ sent = 0, count = 0 }): void =>

@@ -46,7 +46,7 @@ export const exceededIn = (usage: Usage) =>
   (['load', 'vcpus', 'memory'] as const).filter((part) => usage[part] > LIMITS[part] + ROUNDING);
 
 /** Returns the clusters and what they carry. In an import, loads that were assumed do not count. */
-export const loadsIn = ({ world, imported }: Pick<Testbed, 'world' | 'imported'>) => {
+const loadsIn = ({ world, imported }: Pick<Testbed, 'world' | 'imported'>) => {
   if (assumes(imported, 'missing-machines')) return [];
   const isKnown = ({ id }: WorkloadVm) =>
     world.vms[id].load?.processors !== undefined || !assumes(imported, 'load');

@@ -63,14 +63,10 @@ const singleLinkOutcomes = (
   });
 
 /** The player could show only what happens on Hyper-V. */
-const byFiles = (
-  { services: _, ...played }: FailureOutcome,
-  figures: Partial<FailureOutcome>,
-): FailureOutcome => ({
-  ...played,
-  shown: null,
-  ...figures,
-});
+const byFiles = (outcome: FailureOutcome, figures: Partial<FailureOutcome>): FailureOutcome => {
+  const { services: _, ...played } = outcome;
+  return { ...played, shown: null, ...figures };
+};
 
 /** Returns the outcomes of host failures or of patching if the clusters that run VMware stay on it. */
 const stayingOnVmware = (design: PlayedDesign, each: readonly FailureOutcome[]): FailureOutcome[] => {

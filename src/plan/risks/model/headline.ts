@@ -89,7 +89,7 @@ const ofOthers = (analysis: Analysis): string => {
  * Says that a failover is manual. A failure that is survived only with an administrator must not pass for one that the
  * cluster handles.
  */
-export const manualText = (cells: readonly (CaseCell | null)[]): string => {
+const manualText = (cells: readonly (CaseCell | null)[]): string => {
   const all = cells.flatMap((cell) => cell?.failover ?? []);
   const ofSites = cells.flatMap((it) =>
     it?.machines.length && it.orders.some((action) => 'fault' in action && action.fault === 'siteDestroyed')
@@ -102,7 +102,7 @@ export const manualText = (cells: readonly (CaseCell | null)[]): string => {
     : `${isSiteAutomatic ? 'Unless a whole site is lost, a' : 'A'} failover to the copies is manual${all.some(losesAnything) ? ', and loses work' : ''}.`;
 };
 
-export const alreadyText = ({ alreadyDown: { length } }: Analysis): string =>
+const alreadyText = ({ alreadyDown: { length } }: Analysis): string =>
   length > 0 ? `${machinesCount(length)} ${length === 1 ? 'is' : 'are'} already down.` : '';
 
 /** What the headline of an imported datacenter says after the verdicts of its clusters. */

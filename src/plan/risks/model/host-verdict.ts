@@ -12,7 +12,7 @@ type HostLoss = { subject: string; cell: CaseCell };
 
 const MAX_NAMED = 2;
 
-export const survivalOf = (losses: readonly HostLoss[]): HostVerdict => {
+const survivalOf = (losses: readonly HostLoss[]): HostVerdict => {
   const down = losses.flatMap(({ cell }) =>
     cell.machines.filter((it) => staysDown(it) && !it.isHighlyAvailable),
   );

@@ -31,7 +31,7 @@ export const withoutWayBack = ({ machines }: DisasterRecovery): string[] =>
   machines.flatMap(({ name, lostWorkMs }) => (lostWorkMs === null ? name : []));
 
 /** The machines and applications that the plan does not bring back, even if they have a copy. */
-export const notRecovered = ({ machines, applications }: DisasterRecovery): string[] =>
+const notRecovered = ({ machines, applications }: DisasterRecovery): string[] =>
   [...machines, ...applications].flatMap(({ name, downtimeMs }) => (downtimeMs === null ? name : []));
 
 /** Returns the longest downtime and the largest loss of those that come back. Nobody waits for a spare. */

@@ -91,7 +91,7 @@ export const freezeClause = (cells: readonly CaseCell[]): string => {
 };
 
 /** "up to 5 min of work". */
-export const lostWorkText = (failover: ManualFailover): string => copyLossText(failover, Infinity);
+const lostWorkText = (failover: ManualFailover): string => copyLossText(failover, Infinity);
 
 export const failoverText = (failover: ManualFailover): string =>
   `An administrator fails over after ${formatDuration(failover.afterMs)}, which loses ${lostWorkText(failover)}.`;

@@ -27,7 +27,7 @@ const shareText = (some: readonly Cell[], all: readonly Cell[]): string =>
   `${servicesIn(some)} of ${formatQuantity(servicesIn(all), 'service')}${servicesIn(some) < some.length ? ' and other machines' : ''}`;
 
 /** Such as `no service comes back`. */
-export const strandedText = (cells: readonly Cell[], lost = cells.filter(lacksCopy)): string => {
+const strandedText = (cells: readonly Cell[], lost = cells.filter(lacksCopy)): string => {
   if (servicesIn(lost) === servicesIn(cells) && lost.length > 1) return 'no service comes back';
   if (lost.length > 2) return `${shareText(lost, cells)} do not come back`;
   return `${listed(lost.map(({ service }) => service))} ${lost.length > 1 || lost[0].service === OTHER_MACHINES ? 'do' : 'does'} not come back`;

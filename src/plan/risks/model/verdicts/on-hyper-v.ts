@@ -12,7 +12,7 @@ import { combineStatements, leadingStatementsOf, present, type VerdictAnswer } f
  * Says what replaces vSAN on Hyper-V. The evidence `pool` means that the hosts or datastores could not form a pool, so
  * an array was simulated instead.
  */
-export const afterVsan = (scope: VerdictScope): string[] =>
+const afterVsan = (scope: VerdictScope): string[] =>
   assumed(scope, 'vsan').map(() =>
     scope.shown('pool').length > 0
       ? 'This needs shared storage in place of vSAN.'

@@ -87,6 +87,6 @@ it('given an address of one host, when a fault is injected, then its card stays,
   const { engine, show } = opened('two-node', 'host:NODE2');
   kill(engine, 'NODE1');
   show();
-  card().getByRole('heading', { name: 'NODE2 fails' });
-  screen.getByText(/The table leaves out the active faults/);
+  expect(card().getAllByRole('heading')[0].textContent).toBe('NODE2 fails');
+  expect(document.body.textContent).toContain('The table leaves out the active faults');
 });

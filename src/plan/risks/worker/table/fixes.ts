@@ -33,8 +33,7 @@ const CHANGED_BY: Partial<Record<ProtectionKind, readonly FailureKind[]>> = {
   spares: ['host', 'site'],
 };
 
-export const failuresChangedBy = (kind: ProtectionKind): readonly FailureKind[] =>
-  CHANGED_BY[kind] ?? OF_STORES;
+const failuresChangedBy = (kind: ProtectionKind): readonly FailureKind[] => CHANGED_BY[kind] ?? OF_STORES;
 
 /** Without a target, only a service that waits for an everyday repair is worth a fix. */
 const needsFix = (cell: Cell, hasTargets: boolean): boolean =>

@@ -71,11 +71,17 @@ class Administrator {
     return Math.max(this.#schedule.decidedAt, checkedAt(this.#world));
   }
 
+  /** Reports once which machines are still down when the repair is due. */
+  #reportWaiting(): void {
+    const [{ repairedAt, onWaiting }, world] = [this.#schedule, this.#world];
+    if (this.#actedAt < repairedAt && world.now >= repairedAt) onWaiting?.(world, [...this.#play.down]);
+    this.#actedAt = world.now;
+  }
+
   *act(): Sliced<void> {
     const [play, world] = [this.#play, this.#world];
-    const { beginsAt, repairedAt, onWaiting, decision } = this.#schedule;
-    if (this.#actedAt < repairedAt && world.now >= repairedAt) onWaiting?.(world, [...play.down]);
-    this.#actedAt = world.now;
+    const { beginsAt, repairedAt, decision } = this.#schedule;
+    this.#reportWaiting();
     if (world.now < beginsAt) return;
     if (world.now >= repairedAt) this.#repairs = this.#repairs.filter((repair) => !play.take(repair));
     for (const step of firstStepsIn(world)) play.take(step);

@@ -6,7 +6,7 @@ import type { SimMs } from '../../../domain/units.ts';
 import { figureMs } from '../../../domain/business-figures/figures.ts';
 import { figuresIn } from '../../../engine/business/figures/figures.ts';
 import { type Schedule, hostScheduleIn } from '../../../engine/answers/recovery/disaster-steps.ts';
-import { Rehearsal, CALM_MS } from '../../../engine/answers/recovery/rehearsal.ts';
+import { type Rehearsal, CALM_MS } from '../../../engine/answers/recovery/rehearsal.ts';
 import type { Sliced } from '../../../../lib/slices.ts';
 import { recoverFromDisaster } from '../../../engine/answers/recovery/disaster-play.ts';
 import { patchHost } from '../../../engine/answers/recovery/patching.ts';

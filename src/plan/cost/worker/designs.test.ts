@@ -20,6 +20,8 @@ import { jobOf } from './open.ts';
 import { DesignComparison, designTableIn, designTableOf } from './table.ts';
 import { listedIn, pricedIn, withOneSwitch } from './testing/tables.ts';
 import { proposalFor } from './testing/exports.ts';
+import { outcomeOf } from './search.ts';
+import { productDatacenter } from '../../../testing/datacenters/product-datacenters.ts';
 
 const { standard, critical } = PRESETS;
 
@@ -30,6 +32,13 @@ const threeHosts = (): Scenario => {
   if (!read.ok) throw new Error(read.problems[0].reason);
   return withBackupOutside(read.scenario);
 };
+
+it('given a guest cluster on an array, when the array is repaired, then its application comes back', () => {
+  const { setup } = DesignComparison.of({ saved: savedAtStart(productDatacenter('fuel-company')) })!.entryOf(
+    'host',
+  );
+  expect(outcomeOf({ setup, kind: 'storage' }).downtimeMs! / HOUR).toBeCloseTo(6.1, 0);
+});
 
 describe('three hosts with one switch and one array', () => {
   const table = designTableIn(threeHosts())!;

@@ -2,7 +2,7 @@
 import { type Strike, isOfRunbook } from '../../../domain/failures/strike.ts';
 import type { World } from '../../../engine/kernel/world.ts';
 import type { StagedFailure } from './cases.ts';
-import type { SimMs } from '../../../domain/units.ts';
+import { type SimMs, HOUR } from '../../../domain/units.ts';
 import { figureMs } from '../../../domain/business-figures/figures.ts';
 import { figuresIn } from '../../../engine/business/figures/figures.ts';
 import { type Schedule, hostScheduleIn } from '../../../engine/answers/recovery/disaster-steps.ts';
@@ -49,13 +49,15 @@ function* awaitRepair(play: Rehearsal, before: World, strike: Strike, schedule: 
   const { world } = play;
   if (isOfRunbook(strike)) return yield* recoverFromDisaster(play, schedule);
   play.runUntil(Math.min(world.now + CALM_MS, schedule.beginsAt));
-  const isApplicationDown = Object.values(before.guestClusters).some(
-    ({ id, outage }) => !outage && world.guestClusters[id].outage,
-  );
+  const isApplicationDown = () =>
+    Object.values(before.guestClusters).some(({ id, outage }) => !outage && world.guestClusters[id].outage);
   // Hours in which nothing waits need not be played.
   if (play.down.size > 0 || play.endsAt > world.now + CALM_MS) yield* recoverFromDisaster(play, schedule);
-  else if (isApplicationDown)
+  else if (isApplicationDown())
     yield* recoverFromDisaster(play, { ...schedule, beginsAt: schedule.repairedAt });
+  // A guest cluster that has given up tries again within an hour.
+  for (const end = world.now + HOUR + CALM_MS; isApplicationDown() && world.now < end;)
+    play.runUntil(world.now + CALM_MS);
 }
 
 export const everydayRecoveryOf = (

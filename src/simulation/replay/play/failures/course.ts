@@ -60,7 +60,7 @@ export const courseOf = (setup: Scenario, strike: Strike) => {
   const world = worldFor(setup, strike.failure);
   const failure = failuresIn(world, strike.failure).find((it) => isSameStrike(it.strike, strike));
   if (!failure) throw new Error(`${strike.subject} is no longer part of the datacenter.`);
-  const { outcome, orders } = playStaged(world, failure);
+  const { outcome, orders, world: after } = playStaged(world, failure);
   const { failsAt, endsAt, steps, services } = outcome;
   const strikes =
     failure.fault && ({ at: failsAt, name: 'injectFault', args: { fault: failure.fault } } as const);
@@ -71,6 +71,8 @@ export const courseOf = (setup: Scenario, strike: Strike) => {
     endsAt: Math.max(
       endsAt,
       orders.at(-1)?.at ?? 0,
+      // A host is still being emptied after the last stop that anybody notices.
+      failure.fault ? 0 : after.now,
       ...services.map(({ backAfterMs }) => failsAt + (backAfterMs ?? 0)),
     ),
     orders: strikes ? [strikes, ...orders] : orders,

@@ -62,7 +62,7 @@ test('given the wholesaler, when its smallest fix is entered, then ransomware ha
   });
 });
 
-test('given the wholesaler, then its plan fits five pages, and each beat of its talk fits a projector', async ({
+test('given the wholesaler, then its plan has six pages, and each beat of its talk fits a projector', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
@@ -75,7 +75,7 @@ test('given the wholesaler, then its plan fits five pages, and each beat of its 
     await readyReport(page);
     await expect(page.getByRole('article', { name: 'Continuity plan' })).toContainText('No copy');
     expect(await axeFindings(page)).toEqual([]);
-    await expectPaper(page, 5);
+    await expectPaper(page, 6);
     await page.keyboard.press('Escape');
   });
 

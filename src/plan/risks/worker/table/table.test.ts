@@ -165,7 +165,7 @@ describe('given the wholesaler', () => {
     const [{ setup }] = wholesaler().purchases;
     const targets = { ...PRESETS.basic.targets, attackMinutes: 4.5 * 1_440 };
     const { headline, cause } = runbookOf(tableOf({ ...setup, targets }, true), ATTACK);
-    expect(headline).toBe('After ransomware, 2 of 3 services miss a target.');
+    expect(headline).toBe('After ransomware, 1 of 3 services and other machines miss a target.');
     expect(cause).toMatch(/^All are back within about 5 days \d+ h, and up to 24 h of work is lost\./);
   });
 

@@ -181,10 +181,10 @@ export const STORAGE_BREACHES: readonly Breach[] = [
   ),
   breach(
     'I-43',
-    'the indexes are not told of changes',
+    'the indexes are not told of a migration',
     ['kernel/indexes.ts', 'noteForIndexes'],
-    () => () => undefined,
-    first(runAction('suspendVmReplication', { vm: 'vm:1' }), aMinute),
+    (real) => (indexes, kind, id) => (kind === 'migrations' ? undefined : real(indexes, kind, id)),
+    runAction('evacuateNode', { host: 'host:1' }),
     { but: (scenario) => void Object.assign(scenario, productDatacenter('replica')) },
   ),
 ];

@@ -1,4 +1,4 @@
-/** A fix in a few words, for a tile, a heading and a button. `fixCandidateText` has the long form. */
+/** A fix in a few words, for a heading and a button. `fixCandidateText` has the long form. */
 import { formatCount } from '../../../lib/format/format.ts';
 import type { Change, ChangeKind } from '../../../simulation/domain/replay/changes.ts';
 import { listed, capitalizeFirst } from '../../../simulation/domain/text/listed.ts';

@@ -13,7 +13,7 @@ import { readDrill } from '../src/learn/drill/read.ts';
 import { reviewOf } from '../src/learn/drill/review.ts';
 import { playMoves } from '../src/learn/drill/play.ts';
 import { agendaFor } from '../src/learn/trainer/make-agenda.ts';
-import { pricesOf } from '../src/plan/cost/worker/fix-prices/answer.ts';
+import { pricesOf } from '../src/plan/options/worker/fix-prices/answer.ts';
 
 const [MACHINES, SERVICES, NODES] = [400, 40, 10];
 const GB = 1_024;

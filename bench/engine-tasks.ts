@@ -12,9 +12,9 @@ import type * as Continuity from '../src/cli/run-continuity.ts';
 import type * as Recommend from '../src/cli/run-recommend.ts';
 import { formatCount } from '../src/lib/format/format.ts';
 import { companyFile, ordersFor, type CompanyEvent } from '../src/testing/datacenters/company.ts';
-import type * as Inquiries from '../src/plan/cost/worker/questions/inquire.ts';
-import type * as Designs from '../src/plan/cost/worker/table.ts';
-import type * as Exports from '../src/plan/cost/worker/testing/exports.ts';
+import type * as Inquiries from '../src/plan/options/worker/questions/inquire.ts';
+import type * as Designs from '../src/plan/options/worker/table.ts';
+import type * as Exports from '../src/plan/options/worker/testing/exports.ts';
 import type * as Tables from '../src/plan/risks/worker/table/table.ts';
 import { runToCompletion } from '../src/lib/slices.ts';
 import type * as Jobs from '../src/plan/risks/worker/job.ts';
@@ -142,13 +142,18 @@ const plan = async (): Promise<Row[]> => {
 /** What Cost calculates in its worker, in code that has not run before. */
 const designs = async (): Promise<Row[]> => {
   const { savedAtStart } = await moduleAt<typeof Jobs>('src/plan/risks/worker/job.ts');
-  const { DesignComparison } = await moduleAt<typeof Designs>('src/plan/cost/worker/table.ts');
+  const { DesignComparison } = await moduleAt<typeof Designs>(
+    'src/plan/options/worker/table.ts',
+    'src/plan/cost/worker/table.ts',
+  );
   const { inquire } = await moduleAt<typeof Inquiries>(
+    'src/plan/options/worker/questions/inquire.ts',
     'src/plan/cost/worker/questions/inquire.ts',
     'src/plan/inventory-facts/worker/inquire.ts',
   );
   const { designOf } = await moduleAt<typeof Inventories>('src/plan/risks/worker/testing/inventories.ts');
   const { sheetOf, hostRows, machineRows } = await moduleAt<typeof Exports>(
+    'src/plan/options/worker/testing/exports.ts',
     'src/plan/cost/worker/testing/exports.ts',
   );
   const { inventory, scenario } = await designOf([sheetOf(machineRows(40, 4)), sheetOf(hostRows(4))], {});

@@ -25,7 +25,7 @@ export const PLAN_FOLDERS = [
   'import',
   'risks',
   'runbook',
-  'cost',
+  'options',
   'years',
   'assessment',
   'pages',
@@ -132,11 +132,11 @@ export const LAYERS: Record<string, Layer> = {
   },
   years: {
     paths: ['plan/years/worker'],
-    imports: ['pool', 'cost', 'setup', 'repairs', 'play', 'engine', 'scenario', 'domain'],
+    imports: ['pool', 'options', 'setup', 'repairs', 'play', 'engine', 'scenario', 'domain'],
   },
   risks: { paths: ['plan/risks/worker'], imports: ['pool', 'what-if', 'repairs', 'setup', ...PLAYING] },
-  cost: {
-    paths: ['plan/cost/worker'],
+  options: {
+    paths: ['plan/options/worker'],
     imports: [
       'pool',
       'risks',
@@ -152,12 +152,12 @@ export const LAYERS: Record<string, Layer> = {
   },
   assessment: {
     paths: ['plan/assessment/worker'],
-    imports: ['pool', 'cost', 'files', 'scenario', 'tables', 'engine', 'domain'],
+    imports: ['pool', 'options', 'files', 'scenario', 'tables', 'engine', 'domain'],
     packages: ['idb'],
   },
   story: {
     paths: ['present/story'],
-    imports: ['pool', 'years', 'cost', 'risks', 'files', 'conditions', ...PLAYING],
+    imports: ['pool', 'years', 'options', 'risks', 'files', 'conditions', ...PLAYING],
     packages: ['zod'],
   },
   drill: { paths: ['learn/drill'], imports: ['conditions', ...PLAYING], packages: ['zod'] },
@@ -203,7 +203,7 @@ export const LAYERS: Record<string, Layer> = {
       'repairs',
       'years',
       'risks',
-      'cost',
+      'options',
       'assessment',
       'inventory',
       'story',
@@ -239,7 +239,7 @@ export const LAYERS: Record<string, Layer> = {
       'mocks',
       'years',
       'risks',
-      'cost',
+      'options',
       'setup',
       'inventory',
       'story',

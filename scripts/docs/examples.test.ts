@@ -10,7 +10,7 @@ import { compileFunction } from 'node:vm';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { openLab, type ApiLab, type Sent } from '../../mocks/testing/api-lab.ts';
-import { hostRows, machineRows, sheetOf } from '../../src/plan/cost/worker/testing/exports.ts';
+import { hostRows, machineRows, sheetOf } from '../../src/plan/options/worker/testing/exports.ts';
 import { dialogFor } from '../../src/app/routing/dialog-address.ts';
 import { ITEMS } from '../../src/learn/pages/catalog.ts';
 import { isUnknownView, parseRoute } from '../../src/console/routing/routing.ts';

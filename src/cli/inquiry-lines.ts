@@ -1,7 +1,7 @@
 /** Formats the questions and conditions of the command `recommend`. */
-import { findOutFor } from '../plan/cost/model/order.ts';
-import type { Recommendation } from '../plan/cost/model/recommend.ts';
-import type { CostQuestion } from '../plan/cost/model/questions/inquiry.ts';
+import { findOutFor } from '../plan/options/model/order.ts';
+import type { Recommendation } from '../plan/options/model/recommend.ts';
+import type { CostQuestion } from '../plan/options/model/questions/inquiry.ts';
 
 const optionOf = (key: string, value: string | number): string =>
   `--answer ${key.includes(' ') ? `"${key}=${value}"` : `${key}=${value}`}`;

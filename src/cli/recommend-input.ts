@@ -1,5 +1,5 @@
 /** The datacenter of the command `recommend`: from a datacenter file or from inventory files, with the answers. */
-import { AnsweredImport, type ImportOrigin } from '../plan/cost/worker/questions/answered.ts';
+import { AnsweredImport, type ImportOrigin } from '../plan/options/worker/questions/answered.ts';
 import { savedAtStart, savedOf } from '../plan/risks/worker/job.ts';
 import { openForAnalysis } from '../plan/risks/worker/open.ts';
 import { type Answers, renewalFact } from '../plan/inventory-facts/model/fact.ts';

@@ -19,7 +19,7 @@ import { caseStartOf } from './resume.ts';
 import { tableLines } from './run-years.ts';
 import type { Cell, Column } from '../simulation/domain/failures/outcome.ts';
 import { FAILURE_LABELS, strikeTitle } from '../simulation/domain/failures/strike.ts';
-import { pricesOf } from '../plan/cost/worker/fix-prices/answer.ts';
+import { pricesOf } from '../plan/options/worker/fix-prices/answer.ts';
 
 const setupIn = (args: RunArguments, environment: CliEnvironment): Scenario => {
   const { scenario, past } = readRunInput(args, environment);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { hostRows, machineRows, sheetOf } from '../plan/cost/worker/testing/exports.ts';
+import { hostRows, machineRows, sheetOf } from '../plan/options/worker/testing/exports.ts';
 import { PRESETS } from '../simulation/domain/targets/targets.ts';
 import { readArguments } from './arguments.ts';
 import { runRecommend } from './run-recommend.ts';

@@ -1,18 +1,18 @@
 /** The command `recommend`: the table of Cost, and the cheapest design that meets the targets. */
 
 import { amountText } from '../simulation/domain/business-figures/amount-text.ts';
-import { outcomeTimeText, noteText } from '../plan/cost/model/cell-text.ts';
+import { outcomeTimeText, noteText } from '../plan/options/model/cell-text.ts';
 import { targetText } from '../simulation/domain/targets/time-text.ts';
-import { hasNoWayBack } from '../plan/cost/model/table.ts';
-import type { DesignColumn, Recommendation } from '../plan/cost/model/recommend.ts';
+import { hasNoWayBack } from '../plan/options/model/table.ts';
+import type { DesignColumn, Recommendation } from '../plan/options/model/recommend.ts';
 import { PRESETS, TARGET_ROW_LABELS, TARGET_ROWS } from '../simulation/domain/targets/targets.ts';
-import { decisionOf, columnStatusText, costVerdictOf, type Decision } from '../plan/cost/model/text.ts';
+import { decisionOf, columnStatusText, costVerdictOf, type Decision } from '../plan/options/model/text.ts';
 import { targetsIn } from '../simulation/engine/business/figures/targets.ts';
-import { priceRangeText } from '../plan/cost/model/questions/text.ts';
-import { inquire } from '../plan/cost/worker/questions/inquire.ts';
-import { decide, outcomeOf } from '../plan/cost/worker/search.ts';
-import { playFailuresIn } from '../plan/cost/worker/client.ts';
-import { DesignComparison } from '../plan/cost/worker/table.ts';
+import { priceRangeText } from '../plan/options/model/questions/text.ts';
+import { inquire } from '../plan/options/worker/questions/inquire.ts';
+import { decide, outcomeOf } from '../plan/options/worker/search.ts';
+import { playFailuresIn } from '../plan/options/worker/client.ts';
+import { DesignComparison } from '../plan/options/worker/table.ts';
 import { openForAnalysis } from '../plan/risks/worker/open.ts';
 import { formatPercent } from '../lib/format/format.ts';
 import type { RunArguments } from './arguments.ts';
@@ -22,7 +22,7 @@ import { inquiryLines, questionJson } from './inquiry-lines.ts';
 import { printable } from './run-import.ts';
 import { withThreads } from './threads.ts';
 import { workersOf } from './run-years.ts';
-import { findOutFor } from '../plan/cost/model/order.ts';
+import { findOutFor } from '../plan/options/model/order.ts';
 
 const jsonOf = (column: DesignColumn, result: Recommendation): string => {
   const { recommended, closest, inquiry } = result;

@@ -3,6 +3,6 @@ import { threadsOf } from './thread-pool.ts';
 
 export const withThreads = threadsOf(import.meta.url, {
   risks: async () => (await import('../plan/risks/worker/tasks.ts')).createRiskTasks(),
-  cost: async () => (await import('../plan/cost/worker/tasks.ts')).costTasks,
+  cost: async () => (await import('../plan/options/worker/tasks.ts')).costTasks,
   years: async () => (await import('../plan/years/worker/tasks.ts')).createYearTasks(),
 });

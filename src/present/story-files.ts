@@ -1,10 +1,10 @@
 /** Loads or writes a story, and plays it. Errors have a message for the presenter. */
 import type { PlayedTable } from '../plan/risks/model/table/to-present.ts';
-import type { DecisionToPresent } from '../plan/cost/model/to-present.ts';
+import type { DecisionToPresent } from '../plan/options/model/to-present.ts';
 import type { PlayedStory, PresenterMoney } from '../simulation/domain/replay/story.ts';
 import type { Scenario } from '../simulation/domain/scenario.ts';
 import { FNV_START, fold, mix } from '../simulation/domain/text/text-hash.ts';
-import { withHourCost } from '../plan/cost/views/compared.ts';
+import { withHourCost } from '../plan/options/views/compared.ts';
 import type { SimMs } from '../simulation/domain/units.ts';
 import { downloadJson } from '../lib/browser/download.ts';
 import type { OpenedStory, StoryPart, StorySource, StoryWatch } from './views/use-story.ts';

@@ -9,17 +9,17 @@ export const SUBJECTS: Subjects = {
   whatIf: async () => (await import('../../simulation/what-if/tasks.ts')).createWhatIfTasks(),
   risks: async () => (await import('../../plan/risks/worker/tasks.ts')).createRiskTasks(),
   watch: async () => (await import('../../plan/risks/worker/watch/tasks.ts')).createWatchTasks(),
-  cost: async () => (await import('../../plan/cost/worker/tasks.ts')).costTasks,
+  cost: async () => (await import('../../plan/options/worker/tasks.ts')).costTasks,
   table: async () => {
     const [{ createTableTasks }, { pricesOf }] = await Promise.all([
       import('../../plan/risks/worker/table/tasks.ts'),
-      import('../../plan/cost/worker/fix-prices/answer.ts'),
+      import('../../plan/options/worker/fix-prices/answer.ts'),
     ]);
     return createTableTasks(pricesOf);
   },
   watchTable: async () => (await import('../../plan/risks/worker/table/watch/tasks.ts')).createWatchTasks(),
   averages: async () => (await import('../../plan/years/worker/averages/tasks.ts')).averageTasks,
-  facts: async () => (await import('../../plan/cost/worker/questions/tasks.ts')).factTasks,
+  facts: async () => (await import('../../plan/options/worker/questions/tasks.ts')).factTasks,
   years: async () => (await import('../../plan/years/worker/tasks.ts')).createYearTasks(),
   inventory: async () => (await import('../../plan/import/inventory/tasks.ts')).inventoryTasks,
   assessment: async () => (await import('../../plan/assessment/worker/tasks.ts')).assessmentTasks,

@@ -1,9 +1,9 @@
 /** Connects the facts of an import to its stored files, for Risks, Cost and the decision paper. */
-import { findQuestions } from '../cost/worker/client.ts';
+import { findQuestions } from '../options/worker/client.ts';
 import type { LazyFiles } from '../../console/datacenters/lazy-files.ts';
 import { changeDesign } from './change-design.ts';
 import { importOf } from './kept-import.ts';
-import type { AnsweringTools } from '../cost/views/use-inquiry.ts';
+import type { AnsweringTools } from '../options/views/use-inquiry.ts';
 
 export const answeringToolsOf = (files: LazyFiles): AnsweringTools => {
   const readKept = async () => (await importOf(await files()).catch(() => null)) ?? undefined;

@@ -5,8 +5,8 @@ import { isTried, type FixCandidate } from '../../simulation/domain/replay/appli
 import type { ImportInput } from '../import/inventory/review.ts';
 import { formatQuantity } from '../../lib/format/format.ts';
 import { askFiles } from '../../simulation/replay/files/client.ts';
-import { askCost, askFacts } from '../cost/worker/client.ts';
-import type { applyFix } from '../cost/worker/applied/answer.ts';
+import { askCost, askFacts } from '../options/worker/client.ts';
+import type { applyFix } from '../options/worker/applied/answer.ts';
 import type { reimported } from '../risks/worker/applied/reimported.ts';
 import type { History } from '../../simulation/what-if/history.ts';
 import { changedName } from '../../console/datacenters/version-name.ts';

@@ -2,13 +2,13 @@
  * Connects Cost and Years ahead to their workers, to the Map for a cell, and to the code that opens a recommended
  * design.
  */
-import type { DecisionToPresent } from '../cost/model/to-present.ts';
-import type { ShownFailure } from '../cost/views/cell-dialog.tsx';
-import { CostView } from '../cost/views/cost-view.tsx';
-import type { OpenDesign } from '../cost/views/use-design-action.ts';
-import type { PlayAverages } from '../cost/views/with-averages.tsx';
+import type { DecisionToPresent } from '../options/model/to-present.ts';
+import type { ShownFailure } from '../options/views/cell-dialog.tsx';
+import { CostView } from '../options/views/cost-view.tsx';
+import type { OpenDesign } from '../options/views/use-design-action.ts';
+import type { PlayAverages } from '../options/views/with-averages.tsx';
 import { YearsAhead } from '../years/views/years-ahead.tsx';
-import { playDesigns, jobOfDesign } from '../cost/worker/client.ts';
+import { playDesigns, jobOfDesign } from '../options/worker/client.ts';
 import { playYears } from '../years/worker/client.ts';
 import { lazyComponent } from '../../console/ui/loading/lazy.tsx';
 import { DialogPart } from '../../console/ui/loading/part.tsx';

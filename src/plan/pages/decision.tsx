@@ -1,7 +1,7 @@
 /** Connects the decision paper to the workers that build and simulate its designs. */
-import { useDesigns } from '../cost/views/use-designs.ts';
-import { Paper } from '../cost/views/paper/paper.tsx';
-import { playDesigns, jobOfDesign } from '../cost/worker/client.ts';
+import { useDesigns } from '../options/views/use-designs.ts';
+import { Paper } from '../options/views/paper/paper.tsx';
+import { playDesigns, jobOfDesign } from '../options/worker/client.ts';
 import type { LazyFiles } from '../../console/datacenters/lazy-files.ts';
 import { answeringToolsOf } from './answering-tools.ts';
 

@@ -1,8 +1,8 @@
 /** Shows the failure behind a cell of Cost on the Map, played on a copy of its design. */
 import { useQuery } from '@tanstack/react-query';
 import { WatchedCase } from './watched-strike.tsx';
-import type { ShownFailure } from '../cost/views/cell-dialog.tsx';
-import { askCost } from '../cost/worker/client.ts';
+import type { ShownFailure } from '../options/views/cell-dialog.tsx';
+import { askCost } from '../options/worker/client.ts';
 
 export function DesignFailure({ job, design, result, strike, onClose }: ShownFailure) {
   const { data } = useQuery({

@@ -95,7 +95,7 @@ function Importing({
 const withAnswersOfRisks = async (kept: ImportInput, job: RisksJob): Promise<ImportInput> => {
   const { applied = [] } = job.saved.datacenter as Pick<Scenario, 'applied'>;
   if (!applied.some(({ fixes }) => fixes?.some(({ kind }) => kind === 'answer'))) return kept;
-  const { findQuestions } = await import('../cost/worker/client.ts');
+  const { findQuestions } = await import('../options/worker/client.ts');
   const inquiry = await findQuestions({ job, kept, requirements: { targets: null, alreadyOwned: true } });
   const given = inquiry!.facts.flatMap((it) =>
     it.origin === 'answered' ? [[it.key, it.value] as const] : [],

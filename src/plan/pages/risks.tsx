@@ -1,11 +1,11 @@
 /** Connects Risks, as a view and as a section of the Report, to its workers, the Map and Compare. */
-import { ImportAnswers } from '../cost/views/import-answers.tsx';
+import { ImportAnswers } from '../options/views/import-answers.tsx';
 import { MarkedMap } from '../risks/views/marked-map/marked-map.tsx';
 import type { FixCallbacks } from '../risks/views/applying.tsx';
 import { RisksSection } from '../risks/views/risks-section.tsx';
 import type { WatchedFailureProps } from '../risks/views/use-watching.tsx';
 import { RisksView } from '../risks/views/risks-view.tsx';
-import { requestPrices } from '../cost/worker/client.ts';
+import { requestPrices } from '../options/worker/client.ts';
 import { findRisks } from '../risks/worker/client.ts';
 import { lazyComponent } from '../../console/ui/loading/lazy.tsx';
 import { DialogPart } from '../../console/ui/loading/part.tsx';

@@ -1,5 +1,5 @@
 /** The figures of the boards `closing` and `average`: the outages that the story has played, and the prices and averages of Cost. */
-import type { Bill } from '../../plan/cost/model/table.ts';
+import type { Bill } from '../../plan/options/model/table.ts';
 import { workingHoursIn } from '../../simulation/domain/business-figures/cost.ts';
 import { rivalsIn } from '../../simulation/domain/business-figures/plan-text.ts';
 import type { Insurance, InsuredOutage } from '../../simulation/domain/replay/insurance.ts';

@@ -2,7 +2,7 @@
 import type { PlayedTable } from '../../plan/risks/model/table/to-present.ts';
 import { useEffect, useEffectEvent, useState, useSyncExternalStore } from 'react';
 import { useStore as useValue } from 'zustand';
-import type { DecisionToPresent } from '../../plan/cost/model/to-present.ts';
+import type { DecisionToPresent } from '../../plan/options/model/to-present.ts';
 import { useDatacenter, useStore, useStoreToSubscribe } from '../../console/store/hooks.tsx';
 import { useDerived, useReadOnly } from '../../console/store/selectors/rows.ts';
 import { usePlaybackControl } from '../../console/api-hooks/commands.ts';

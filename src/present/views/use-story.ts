@@ -2,7 +2,7 @@
 import type { PlayedTable } from '../../plan/risks/model/table/to-present.ts';
 import { useEffect, useRef, useState, type ComponentType } from 'react';
 import { create } from 'zustand';
-import type { DecisionToPresent } from '../../plan/cost/model/to-present.ts';
+import type { DecisionToPresent } from '../../plan/options/model/to-present.ts';
 import type { EnteredMoney, PriceBasis } from '../../simulation/domain/business-figures/money.ts';
 import type { Replacement } from '../../lib/format/renamer.ts';
 import type { Sketch } from '../../simulation/domain/faults/sketch.ts';

@@ -5,8 +5,8 @@ import { rivalsIn } from '../../simulation/domain/business-figures/plan-text.ts'
 import { averageAt, closingAt } from '../../simulation/domain/replay/insurance.ts';
 import { PRESETS } from '../../simulation/domain/targets/targets.ts';
 import { planIn } from '../../plan/years/worker/averages/plan.ts';
-import { decide } from '../../plan/cost/worker/search.ts';
-import { DesignComparison } from '../../plan/cost/worker/table.ts';
+import { decide } from '../../plan/options/worker/search.ts';
+import { DesignComparison } from '../../plan/options/worker/table.ts';
 import { openStory } from '../../present/story/open.ts';
 import { datacentersOf, fileOf, played } from '../../present/story/testing/files.ts';
 import { savedAtStart } from '../../plan/risks/worker/job.ts';

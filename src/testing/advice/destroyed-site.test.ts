@@ -1,10 +1,10 @@
 /** Cost's figure for a destroyed site is what happens when the console breaks that site and follows its plan. */
 import { expect, it } from 'vitest';
-import { noteText, outcomeTimeText } from '../../plan/cost/model/cell-text.ts';
-import { judgeOutcome } from '../../plan/cost/model/judge.ts';
-import { NO_WAY_BACK } from '../../plan/cost/model/table.ts';
-import { outcomeOf } from '../../plan/cost/worker/search.ts';
-import { DesignComparison } from '../../plan/cost/worker/table.ts';
+import { noteText, outcomeTimeText } from '../../plan/options/model/cell-text.ts';
+import { judgeOutcome } from '../../plan/options/model/judge.ts';
+import { NO_WAY_BACK } from '../../plan/options/model/table.ts';
+import { outcomeOf } from '../../plan/options/worker/search.ts';
+import { DesignComparison } from '../../plan/options/worker/table.ts';
 import { caseCellText, downReasonsText } from '../../plan/risks/model/text.ts';
 import { savedAtStart } from '../../plan/risks/worker/job.ts';
 import { openForCases } from '../../plan/risks/worker/open.ts';

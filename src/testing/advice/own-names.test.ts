@@ -2,11 +2,11 @@
 import { withBackupOutside } from '../datacenters/backup-outside.ts';
 import { describe, expect, it } from 'vitest';
 import { createDatacenterStore, applyFrames } from '../../console/store/datacenter-store.ts';
-import { recommend } from '../../plan/cost/model/recommend.ts';
-import { designLayoutOf } from '../../plan/cost/views/paper/layout.ts';
-import { jobOf } from '../../plan/cost/worker/open.ts';
-import { designTableOf } from '../../plan/cost/worker/table.ts';
-import { orderIn } from '../../plan/cost/worker/testing/exports.ts';
+import { recommend } from '../../plan/options/model/recommend.ts';
+import { designLayoutOf } from '../../plan/options/views/paper/layout.ts';
+import { jobOf } from '../../plan/options/worker/open.ts';
+import { designTableOf } from '../../plan/options/worker/table.ts';
+import { orderIn } from '../../plan/options/worker/testing/exports.ts';
 import { savedAtStart } from '../../plan/risks/worker/job.ts';
 import { analyze } from '../../plan/risks/worker/testing/analyze.ts';
 import { talkAbout } from '../../present/story/decision/testing/talks.ts';

@@ -9,7 +9,7 @@ import { SERVICES } from '../../console/features/setup/tables/services.ts';
 import { SITES } from '../../console/features/setup/tables/sites.ts';
 import { STORES } from '../../console/features/setup/tables/stores.ts';
 import { Entering, proposed } from '../../console/features/setup/testing/entering.ts';
-import { companyIn } from '../../plan/cost/worker/company.ts';
+import { companyIn } from '../../plan/options/worker/company.ts';
 import { withChanges } from '../../plan/risks/worker/applied/reimported.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
 import { asEntered } from '../../simulation/domain/setup/entered.ts';

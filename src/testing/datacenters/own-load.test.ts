@@ -1,6 +1,6 @@
 /** A new datacenter carries its own load: without a fault, nothing is slow, even in the busiest hour. */
 import { expect, it } from 'vitest';
-import { pricedIn } from '../../plan/cost/worker/testing/tables.ts';
+import { pricedIn } from '../../plan/options/worker/testing/tables.ts';
 import { DEGRADED_ABOVE } from '../../simulation/domain/load/contention.ts';
 import { formWarningsOf } from '../../simulation/domain/new-datacenter/advice.ts';
 import { NEW_DESIGNS, toDesign, whyNotDesign } from '../../simulation/domain/new-datacenter/designs.ts';

@@ -20,12 +20,12 @@ import { WhyPane } from '../../console/features/why/why-pane.tsx';
 import { useVerdict } from '../../console/ui/menus/checked.ts';
 import { ALL_IS_WELL } from '../../console/view-models/headline/problem-rows.ts';
 import { useRiskTable, type TableSource } from '../../plan/risks/views/table/use-table.ts';
-import type { PlayDesigns } from '../../plan/cost/model/table.ts';
-import { useDesigns } from '../../plan/cost/views/use-designs.ts';
+import type { PlayDesigns } from '../../plan/options/model/table.ts';
+import { useDesigns } from '../../plan/options/views/use-designs.ts';
 import type { FindRisks } from '../../plan/risks/model/analysis.ts';
 import { useAnalysis } from '../../plan/risks/views/use-analysis.ts';
 import { savedOf } from '../../plan/risks/worker/job.ts';
-import { playDesigns } from '../../plan/cost/worker/client.ts';
+import { playDesigns } from '../../plan/options/worker/client.ts';
 import type { PlayYears } from '../../plan/years/model/forecast.ts';
 import { useYears } from '../../plan/years/views/use-years.ts';
 import { offerText } from '../../simulation/domain/forecasts/offers.ts';
@@ -219,15 +219,15 @@ const OWN_LOADERS = {
   'check their answer against the state, and have a row above': [
     'console/api-hooks/film.ts',
     'console/features/compare/proofs.tsx',
-    'plan/cost/views/use-designs.ts',
+    'plan/options/views/use-designs.ts',
     'plan/risks/views/use-analysis.ts',
     'plan/years/views/use-years.ts',
   ],
   'ask anew, without the old answer, when what they are about changes': [
     'console/store/compare/use-cause-proof.ts',
-    'plan/cost/views/paper/paper.tsx',
-    'plan/cost/views/with-averages.tsx',
-    'plan/cost/views/use-inquiry.ts',
+    'plan/options/views/paper/paper.tsx',
+    'plan/options/views/with-averages.tsx',
+    'plan/options/views/use-inquiry.ts',
   ],
   'are about a setting, a draft, the history, a dated copy or the browser': [
     'console/api-hooks/current-settings.ts',
@@ -243,7 +243,7 @@ const OWN_LOADERS = {
     'plan/pages/watched-strike.tsx',
     'plan/pages/design-failure.tsx',
     'plan/risks/views/failure-dialog.tsx',
-    'plan/cost/views/import-answers.tsx',
+    'plan/options/views/import-answers.tsx',
     'plan/risks/views/fetch-job.ts',
     'plan/risks/views/remedy-dialog.tsx',
   ],

@@ -1,7 +1,7 @@
 /** Prices the hosts of an assessment beside the physical servers that they replace, with the bills of Cost. */
 import type { ConsolidationPrice, PriceAmounts } from '../model/price.ts';
-import { amountOf } from '../../cost/model/bill-items.ts';
-import { type BillLine, staffTimeIn } from '../../cost/model/table.ts';
+import { amountOf } from '../../options/model/bill-items.ts';
+import { type BillLine, staffTimeIn } from '../../options/model/table.ts';
 import { designPriceOf } from '../../../simulation/domain/business-figures/design-price.ts';
 import type { Design } from '../../../simulation/domain/business-figures/designs.ts';
 import { figureNamesOf, isOfPrices } from '../../../simulation/domain/business-figures/figures.ts';
@@ -11,9 +11,9 @@ import { PRICE_LISTS } from '../../../simulation/domain/business-figures/price-l
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import { buildWorld } from '../../../simulation/engine/build.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
-import { type Baseline, baselineOf } from '../../cost/worker/baseline.ts';
-import { billAsNew } from '../../cost/worker/bill/bills.ts';
-import { upkeepLines } from '../../cost/worker/bill/work-lines.ts';
+import { type Baseline, baselineOf } from '../../options/worker/baseline.ts';
+import { billAsNew } from '../../options/worker/bill/bills.ts';
+import { upkeepLines } from '../../options/worker/bill/work-lines.ts';
 
 /** Returns the amounts for the term. A design that is kept has only its upkeep. */
 const amountsOf = (design: Design, baseline: Baseline, isBought: boolean): PriceAmounts => {

@@ -1,6 +1,6 @@
 /** The expected amounts are calculated here from the price lists. */
 import { expect, it } from 'vitest';
-import { pricedIn } from '../../cost/worker/testing/tables.ts';
+import { pricedIn } from '../../options/worker/testing/tables.ts';
 import { DEFAULT_HOSTS, type HostChoice } from '../model/clusters.ts';
 import { assessedPriceText } from '../model/price.ts';
 import { hardwareOffersFor } from '../../../simulation/domain/new-datacenter/offers.ts';

@@ -1,10 +1,14 @@
 /** Chooses what the talk about a decision compares: two designs of Cost, and one failure. */
-import { rivalOf } from '../../../plan/cost/model/alternatives.ts';
-import { judgeOutcome, type JudgedOutcome } from '../../../plan/cost/model/judge.ts';
-import type { DecisionToPresent } from '../../../plan/cost/model/to-present.ts';
-import { comparesYours, type DesignColumn, type Recommendation } from '../../../plan/cost/model/recommend.ts';
-import { isStillDue } from '../../../plan/cost/model/still-due.ts';
-import { FAILURES, NO_WAY_BACK, sameFailureIn } from '../../../plan/cost/model/table.ts';
+import { rivalOf } from '../../../plan/options/model/alternatives.ts';
+import { judgeOutcome, type JudgedOutcome } from '../../../plan/options/model/judge.ts';
+import type { DecisionToPresent } from '../../../plan/options/model/to-present.ts';
+import {
+  comparesYours,
+  type DesignColumn,
+  type Recommendation,
+} from '../../../plan/options/model/recommend.ts';
+import { isStillDue } from '../../../plan/options/model/still-due.ts';
+import { FAILURES, NO_WAY_BACK, sameFailureIn } from '../../../plan/options/model/table.ts';
 import type { Targets } from '../../../simulation/domain/targets/targets.ts';
 import { formatQuantity } from '../../../lib/format/format.ts';
 

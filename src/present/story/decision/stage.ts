@@ -2,11 +2,11 @@
  * Turns a design of Cost into a datacenter file, and one of its failures into the actions of a beat. It rehearses that
  * beat, so that a picture never contradicts the figures of Cost that stand above it.
  */
-import { setupOfDesign } from '../../../plan/cost/worker/open.ts';
+import { setupOfDesign } from '../../../plan/options/worker/open.ts';
 import { foundFaults } from '../../../simulation/domain/import/found-faults.ts';
 import { Testbed } from '../../../plan/risks/worker/testbed.ts';
-import { waitsForRepair } from '../../../plan/cost/model/remaining.ts';
-import type { DesignSource, FailureOutcome } from '../../../plan/cost/model/table.ts';
+import { waitsForRepair } from '../../../plan/options/model/remaining.ts';
+import type { DesignSource, FailureOutcome } from '../../../plan/options/model/table.ts';
 import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
 import type { RisksJob } from '../../../plan/risks/model/analysis.ts';
 import type { Scenario, TimedAction } from '../../../simulation/domain/scenario.ts';

@@ -1,21 +1,21 @@
 /** The boards of the talk about a decision. They have the figures of Cost and of the decision paper, in fewer words. */
 import { partsThatFit } from '../beat-texts.ts';
-import { designPhraseOf, worstMissedCell } from '../../../plan/cost/model/alternatives.ts';
-import { BILL_LINE_LABELS } from '../../../plan/cost/model/bill-items.ts';
-import { outcomeTimeText } from '../../../plan/cost/model/cell-text.ts';
+import { designPhraseOf, worstMissedCell } from '../../../plan/options/model/alternatives.ts';
+import { BILL_LINE_LABELS } from '../../../plan/options/model/bill-items.ts';
+import { outcomeTimeText } from '../../../plan/options/model/cell-text.ts';
 import { targetText, roundedTimeText } from '../../../simulation/domain/targets/time-text.ts';
-import { pricedConditions } from '../../../plan/cost/model/conditions.ts';
-import type { OrderStep } from '../../../plan/cost/model/order.ts';
-import type { DesignColumn } from '../../../plan/cost/model/recommend.ts';
-import { setbacksOf } from '../../../plan/cost/model/replacing.ts';
-import { type Bill, type DesignCandidate, targetRowOf } from '../../../plan/cost/model/table.ts';
+import { pricedConditions } from '../../../plan/options/model/conditions.ts';
+import type { OrderStep } from '../../../plan/options/model/order.ts';
+import type { DesignColumn } from '../../../plan/options/model/recommend.ts';
+import { setbacksOf } from '../../../plan/options/model/replacing.ts';
+import { type Bill, type DesignCandidate, targetRowOf } from '../../../plan/options/model/table.ts';
 import {
   TARGET_ROW_LABELS,
   TARGET_ROWS,
   type TargetRow,
 } from '../../../simulation/domain/targets/targets.ts';
-import { beyondTodayText, type Decision } from '../../../plan/cost/model/text.ts';
-import { upgradeIn } from '../../../plan/cost/model/upgrade.ts';
+import { beyondTodayText, type Decision } from '../../../plan/options/model/text.ts';
+import { upgradeIn } from '../../../plan/options/model/upgrade.ts';
 import { amountText, roughText } from '../../../simulation/domain/business-figures/amount-text.ts';
 import { termText } from '../../../simulation/domain/business-figures/plan-text.ts';
 import { formatCount, formatMB } from '../../../lib/format/format.ts';

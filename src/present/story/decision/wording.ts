@@ -1,9 +1,13 @@
 /** The short phrases in which the talk about a decision gives the outcomes and amounts of Cost. */
-import { noWayBackText, outcomeTimeText, failureText } from '../../../plan/cost/model/cell-text.ts';
+import { noWayBackText, outcomeTimeText, failureText } from '../../../plan/options/model/cell-text.ts';
 import { roundedTimeText } from '../../../simulation/domain/targets/time-text.ts';
-import type { JudgedOutcome } from '../../../plan/cost/model/judge.ts';
-import { waitsForRepair } from '../../../plan/cost/model/remaining.ts';
-import { type DesignCandidate, type FailureOutcome, hasNoWayBack } from '../../../plan/cost/model/table.ts';
+import type { JudgedOutcome } from '../../../plan/options/model/judge.ts';
+import { waitsForRepair } from '../../../plan/options/model/remaining.ts';
+import {
+  type DesignCandidate,
+  type FailureOutcome,
+  hasNoWayBack,
+} from '../../../plan/options/model/table.ts';
 import { roughText } from '../../../simulation/domain/business-figures/amount-text.ts';
 import { formatQuantity } from '../../../lib/format/format.ts';
 import type { Outline } from './outline.ts';

@@ -1,8 +1,8 @@
 import { withBackupOutside } from '../../../testing/datacenters/backup-outside.ts';
 import { readdirSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { designTableOf } from '../../../plan/cost/worker/table.ts';
-import { hostRows, machineRows, sheetOf } from '../../../plan/cost/worker/testing/exports.ts';
+import { designTableOf } from '../../../plan/options/worker/table.ts';
+import { hostRows, machineRows, sheetOf } from '../../../plan/options/worker/testing/exports.ts';
 import { savedAtStart, savedOf } from '../../../plan/risks/worker/job.ts';
 import { designOf } from '../../../plan/risks/worker/testing/inventories.ts';
 import { PRESETS } from '../../../simulation/domain/targets/targets.ts';

@@ -1,13 +1,13 @@
 /** Writes the talk about the recommendation of Cost, as an ordinary story file. */
 import { fixed, MAX_SENTENCE, MAX_TITLE, notes } from '../beat-texts.ts';
-import { rivalOf } from '../../../plan/cost/model/alternatives.ts';
-import { lostWorkSentence } from '../../../plan/cost/model/cell-text.ts';
+import { rivalOf } from '../../../plan/options/model/alternatives.ts';
+import { lostWorkSentence } from '../../../plan/options/model/cell-text.ts';
 import { targetText, roundedTimeText } from '../../../simulation/domain/targets/time-text.ts';
-import { orderHeadline } from '../../../plan/cost/model/order.ts';
-import { acceptedRisks, needsOnCall, untargetedRisks } from '../../../plan/cost/model/remaining.ts';
-import { hasNoWayBack, type FailureKind } from '../../../plan/cost/model/table.ts';
+import { orderHeadline } from '../../../plan/options/model/order.ts';
+import { acceptedRisks, needsOnCall, untargetedRisks } from '../../../plan/options/model/remaining.ts';
+import { hasNoWayBack, type FailureKind } from '../../../plan/options/model/table.ts';
 import { TARGET_ROWS } from '../../../simulation/domain/targets/targets.ts';
-import { decisionOf, easingText, costVerdictOf, type Decision } from '../../../plan/cost/model/text.ts';
+import { decisionOf, easingText, costVerdictOf, type Decision } from '../../../plan/options/model/text.ts';
 import { sentences } from '../../../simulation/domain/diagnosis/wording.ts';
 import { amountText, roughText } from '../../../simulation/domain/business-figures/amount-text.ts';
 import { termText } from '../../../simulation/domain/business-figures/plan-text.ts';

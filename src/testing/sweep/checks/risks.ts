@@ -3,7 +3,7 @@
  * in Cost once it is applied. Both need a whole analysis, so each runs on only some histories.
  */
 import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
-import type { DesignTable } from '../../../plan/cost/model/table.ts';
+import type { DesignTable } from '../../../plan/options/model/table.ts';
 import { stopOf } from '../../../simulation/domain/outages/freezes.ts';
 import { MINUTE, SECOND } from '../../../simulation/domain/units.ts';
 import { type CaseCell, type RisksJob, caseLossOf, CASE_KINDS } from '../../../plan/risks/model/analysis.ts';
@@ -15,11 +15,11 @@ import type { Dice } from '../../../simulation/engine/testing/dice.ts';
 import type { History } from '../../../simulation/engine/testing/random-history.ts';
 import { membersOf } from '../../../plan/risks/views/marked-map/members.ts';
 import { consoleOf } from '../../../console/view-models/testing/datacenter.ts';
-import { DesignComparison } from '../../../plan/cost/worker/table.ts';
+import { DesignComparison } from '../../../plan/options/worker/table.ts';
 import { appliedWorld } from '../../../plan/risks/worker/applied/answer.ts';
 import { savedOf } from '../../../plan/risks/worker/job.ts';
 import { openForAnalysis, openForCases } from '../../../plan/risks/worker/open.ts';
-import { pricesOf } from '../../../plan/cost/worker/fix-prices/answer.ts';
+import { pricesOf } from '../../../plan/options/worker/fix-prices/answer.ts';
 import { analyze } from '../../../plan/risks/worker/testing/analyze.ts';
 import { watchFailure } from '../../../plan/risks/worker/watch/tasks.ts';
 import type { ReplayRun } from '../../../simulation/what-if/replay.ts';

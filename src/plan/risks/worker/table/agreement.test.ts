@@ -30,7 +30,7 @@ import { riskTableOf } from './table.ts';
 import { cardOf } from '../../model/table/card.ts';
 import { leadOf } from '../../model/table/lead.ts';
 import { fileOf } from '../../../../simulation/replay/play/failures/course.ts';
-import { pricesOf } from '../../../cost/worker/fix-prices/answer.ts';
+import { pricesOf } from '../../../options/worker/fix-prices/answer.ts';
 
 /** The samples with 120 machines take longer than all others together. */
 const MAX_MACHINES = IS_THOROUGH ? Infinity : 40;

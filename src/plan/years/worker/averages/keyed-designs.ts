@@ -19,10 +19,10 @@ import type { World } from '../../../../simulation/engine/kernel/world.ts';
 import { formatCount, formatQuantity } from '../../../../lib/format/format.ts';
 import { atRest, availableVmsIn } from '../../../../simulation/replay/play/repairs/at-rest.ts';
 import { type FailableParts, failablePartsIn } from '../failures.ts';
-import { type Baseline, baselineOf } from '../../../cost/worker/baseline.ts';
-import { hostSizesOf } from '../../../cost/worker/bill/bill-input.ts';
-import { serversNear } from '../../../cost/worker/company.ts';
-import { builderFor, recipesFor } from '../../../cost/worker/new-designs.ts';
+import { type Baseline, baselineOf } from '../../../options/worker/baseline.ts';
+import { hostSizesOf } from '../../../options/worker/bill/bill-input.ts';
+import { serversNear } from '../../../options/worker/company.ts';
+import { builderFor, recipesFor } from '../../../options/worker/new-designs.ts';
 import { type ImpactBasis, MAX_HOSTS, type FailurePlay, playsOf, serverPlays } from './impacts.ts';
 
 export type KeyedDesign = DesignName & { key: DesignKey; design: Design; plays: FailurePlay[] };

@@ -12,7 +12,7 @@ import { MINUTE } from '../../../../simulation/domain/units.ts';
 import { createEngine } from '../../../../simulation/engine/engine.ts';
 import { datacenter, type Shape } from '../../../../simulation/engine/testing/datacenters.ts';
 import { productDatacenter } from '../../../../testing/datacenters/product-datacenters.ts';
-import { pricedIn } from '../../../cost/worker/testing/tables.ts';
+import { pricedIn } from '../../../options/worker/testing/tables.ts';
 import { planIn, planning } from './plan.ts';
 
 const planOf = (scenario: Scenario) => planIn(createEngine(scenario).world)!;

@@ -1,13 +1,17 @@
 /** Writes the talk about a decision as the window does, and compares it with Cost and the decision paper. */
 import { openForAnalysis } from '../../../../plan/risks/worker/open.ts';
-import { rivalOf } from '../../../../plan/cost/model/alternatives.ts';
-import { outcomeTimeText } from '../../../../plan/cost/model/cell-text.ts';
-import { judgeOutcome } from '../../../../plan/cost/model/judge.ts';
-import { recommend, type Requirements } from '../../../../plan/cost/model/recommend.ts';
-import { acceptedRisks } from '../../../../plan/cost/model/remaining.ts';
-import { type DesignTable, type FailureOutcome, sameFailureIn } from '../../../../plan/cost/model/table.ts';
+import { rivalOf } from '../../../../plan/options/model/alternatives.ts';
+import { outcomeTimeText } from '../../../../plan/options/model/cell-text.ts';
+import { judgeOutcome } from '../../../../plan/options/model/judge.ts';
+import { recommend, type Requirements } from '../../../../plan/options/model/recommend.ts';
+import { acceptedRisks } from '../../../../plan/options/model/remaining.ts';
+import {
+  type DesignTable,
+  type FailureOutcome,
+  sameFailureIn,
+} from '../../../../plan/options/model/table.ts';
 import { TARGET_ROWS } from '../../../../simulation/domain/targets/targets.ts';
-import { decisionOf } from '../../../../plan/cost/model/text.ts';
+import { decisionOf } from '../../../../plan/options/model/text.ts';
 import { amountText, roughText } from '../../../../simulation/domain/business-figures/amount-text.ts';
 import { termText } from '../../../../simulation/domain/business-figures/plan-text.ts';
 import type { Beat } from '../../../../simulation/domain/replay/story.ts';

@@ -16,7 +16,7 @@ import type { Setting } from '../../../../../simulation/replay/play/failures/pla
 import { sumOf } from '../../../../../lib/format/numbers.ts';
 import { UNNOTICED_MS } from '../../../../../simulation/engine/answers/recovery/rehearsal.ts';
 import type { VmId } from '../../../../../simulation/domain/ids.ts';
-import { pricesOf } from '../../../../cost/worker/fix-prices/answer.ts';
+import { pricesOf } from '../../../../options/worker/fix-prices/answer.ts';
 import { backAfter } from '../../../../../simulation/domain/failures/back-after.ts';
 
 export const tableOf = (setup: Scenario, withoutPurchases = false): RiskTable =>

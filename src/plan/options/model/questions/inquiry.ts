@@ -70,7 +70,7 @@ export type Inquiry = {
 export type InquiryJob = { job: RisksJob; requirements: Requirements; kept?: KeptImport | undefined };
 
 /**
- * Tries the answers in a worker: `findQuestions` in `plan/cost/worker/client.ts`. Call it once the first prices are shown,
+ * Tries the answers in a worker: `findQuestions` in `plan/options/worker/client.ts`. Call it once the first prices are shown,
  * and again when the datacenter or the requirements change. `onProgress` gets a rising share from 0 to 1. Resolves to
  * null if the datacenter is no import or has no machines.
  */

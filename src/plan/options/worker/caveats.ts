@@ -55,7 +55,7 @@ export const contextOf = (proposal: Proposal) => {
     isProposed,
     reused,
     /**
-     * The owned hosts that the design keeps. Empty unless imported: `plan/cost/model/conditions.ts` covers datacenter
+     * The owned hosts that the design keeps. Empty unless imported: `plan/options/model/conditions.ts` covers datacenter
      * files.
      */
     kept: imported ? kept : [],

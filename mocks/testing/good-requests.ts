@@ -250,6 +250,7 @@ const GOOD: { [N in Exclude<OperationName, Listed>]: Asked } = {
   money: { path: '/cost/figures' },
   enteredMoney: { path: '/cost/entered-figures' },
   setTargets: { path: '/cost/targets', body: { hostMinutes: 15 } },
+  setProposal: { path: '/cost/proposal', body: { author: 'IT department' } },
   setRunbook: { path: '/continuity/runbook', body: { contacts: [{ name: 'Insurer', phone: '555-0170' }] } },
   targets: { path: '/cost/targets' },
   cost: { path: '/cost?from=0' },

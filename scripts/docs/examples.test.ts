@@ -100,6 +100,7 @@ describe('requests', () => {
     'POST /save-note': { path: `${VM}/save-note`, before: [`POST ${VM}/note`, NOTE] },
     'GET /guest': { path: `${VM}/guest` },
     'POST /cost/targets': { body: { hostMinutes: 15 } },
+    'POST /cost/proposal': { body: { author: 'IT department' } },
     'POST /continuity/runbook': {
       body: JSON.parse(shown(/"runbook": (\{[^`]*\})\s*\}\n```/g)[0][0]) as object,
     },

@@ -215,6 +215,7 @@ const COMMANDS: { [N in CommandName]: [args: CommandArgs[N], request: string] } 
   changeCustomers: [{ count: 50 }, 'POST /customers {"count":50}'],
   configureMoney: [{ employees: 50 }, 'POST /cost/figures {"employees":50}'],
   setTargets: [{ siteMinutes: null }, 'POST /cost/targets {"siteMinutes":null}'],
+  setProposal: [{ author: 'IT' }, 'POST /cost/proposal {"author":"IT"}'],
   setRunbook: [{ steps: [], contacts: [] }, 'POST /continuity/runbook {"steps":[],"contacts":[]}'],
   changeDriveLetter: [{ lun: 'lun:2', letter: 'R' }, 'POST /storage/luns/lun:2/drive-letter {"letter":"R"}'],
   addDrive: [{ host: 'host:1' }, 'POST /hosts/host:1/add-drive {}'],

@@ -2,6 +2,7 @@ import { isActionEvent } from '../../simulation/domain/film/film.ts';
 import {
   FIGURES_COMMAND,
   TARGETS_COMMAND,
+  PROPOSAL_COMMAND,
 } from '../../simulation/domain/business-figures/figure-commands.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 
@@ -15,4 +16,6 @@ export const isUntouched = ({ tables, events, isRedacted }: DatacenterState): bo
   (events[0]?.id ?? 1) === 1 &&
   events
     .filter(isActionEvent)
-    .every(({ data }) => data?.command === FIGURES_COMMAND || data?.command === TARGETS_COMMAND);
+    .every(({ data }) =>
+      [FIGURES_COMMAND, TARGETS_COMMAND, PROPOSAL_COMMAND].some((it) => it === data?.command),
+    );

@@ -123,6 +123,7 @@ export const NO_SCRIPTS = {
   changeCustomers: 'The number of customers exists only in Failover Lab.',
   configureMoney: 'These figures exist only in Failover Lab.',
   setTargets: 'Targets exist only in Failover Lab.',
+  setProposal: 'The proposal exists only in Failover Lab.',
   setRunbook: 'The runbook exists only in Failover Lab.',
   createLun: NEW_DISK,
   addDrive: 'No command is needed. Storage Spaces Direct adds a new drive to its pool automatically.',

@@ -341,6 +341,9 @@ export type ScenarioRandomFault = {
   spread: number;
 };
 
+/** A setup with a name. Read it with `setupOfOption`, because its machines and services are those of the datacenter. */
+export type StoredOption = { name: string; former?: boolean | undefined; setup: Scenario };
+
 export type Scenario = StoredTargets & {
   name: string;
   description: string;
@@ -396,6 +399,9 @@ export type Scenario = StoredTargets & {
   /** The changes and answers of Risks that the design includes, oldest first. */
   applied?: AppliedChange[];
   ownedHardware?: OwnedHardware;
+  options?: StoredOption[] | undefined;
+  /** The licenses were bought with the newest version of Windows Server, whichever one is installed. */
+  newestLicenses?: boolean | undefined;
   /** Whether it holds the user's own data. Read it with `hasRealNames`. */
   realNames?: boolean;
   /** Whether its hosts were sized from measurements, as the assessment does. */

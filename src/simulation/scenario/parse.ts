@@ -10,7 +10,7 @@ import {
 } from '../domain/exercise/formats.ts';
 import { DRILL_FORMAT_PREFIX } from '../domain/exercise/drill.ts';
 import type { ScenarioService } from '../domain/services/settings.ts';
-import type { Scenario, TimedAction } from '../domain/scenario.ts';
+import type { Scenario, TimedAction, StoredOption } from '../domain/scenario.ts';
 import { shown } from '../domain/text/shown.ts';
 import { withoutUnit } from './schema/action-fields.ts';
 import { normalizeValues } from './schema/normalize-values.ts';
@@ -29,6 +29,7 @@ import { needed, schemaProblemsOf, type ScenarioProblem } from './problems.ts';
 import { defaultMonitoring, defaultServerOf, defaultThresholdsOf } from './schema/version-defaults.ts';
 import { withPoolsAsArrays } from './pools.ts';
 import { storedTargets } from '../domain/targets/stored-targets.ts';
+import { optionNameProblem } from '../domain/targets/options.ts';
 
 export type ParsedScenario = { ok: true; scenario: Scenario } | { ok: false; problems: ScenarioProblem[] };
 
@@ -146,6 +147,7 @@ const managementIn = (file: DatacenterFile) => ({
   ...(file.runbook && { runbook: file.runbook }),
   ...(file.equipment && { equipment: file.equipment }),
   ...(file.tests && { tests: file.tests }),
+  ...(file.newestLicenses && { newestLicenses: true }),
 });
 
 /** Unless a service's `parts` say otherwise, it needs all its equipment: a firewall does not stand in for a machine. */
@@ -232,7 +234,28 @@ export const parseScenario = (file: unknown): ParsedScenario => {
     ? checkFile(whole)
     : read.error!.issues.slice(0, MAX_PROBLEMS).flatMap((issue) => schemaProblemsOf(issue, file));
   if (problems.length > 0) return { ok: false, problems: problems.slice(0, MAX_PROBLEMS) };
-  return { ok: true, scenario: toScenario(whole!) };
+  return withOptions(toScenario(whole!), whole!.options);
+};
+
+/** An option has no options of its own, so that a file cannot be nested without end. */
+const withOptions = (scenario: Scenario, written: DatacenterFile['options'] = []): ParsedScenario => {
+  const options: StoredOption[] = [];
+  for (const [i, { setup, ...option }] of written.entries()) {
+    const field = `options[${i}]`;
+    const reason = optionNameProblem(option.name, options);
+    if (reason) return refused({ field: `${field}.name`, reason, next: 'Choose another name.' });
+    const read = parseScenario({ ...setup, options: undefined });
+    if (!read.ok)
+      return {
+        ok: false,
+        problems: read.problems.map((it) => ({
+          ...it,
+          field: [field, 'setup', it.field].filter(Boolean).join('.'),
+        })),
+      };
+    options.push({ ...option, setup: read.scenario });
+  }
+  return { ok: true, scenario: options.length > 0 ? { ...scenario, options } : scenario };
 };
 
 /** Reads a datacenter from a user. Unlike one that an earlier version stored, it must have readable names. */

@@ -4,6 +4,7 @@ import { shareServerOf } from '../domain/clusters/witness-share.ts';
 import { faultFields, isTarget, type FaultKind } from '../domain/faults.ts';
 import { testName } from '../domain/replica/job-names.ts';
 import type { Scenario, TimedAction } from '../domain/scenario.ts';
+import { nameKey } from '../domain/names.ts';
 
 /** The new name of each object that changes, or null if it is removed. */
 export type NameChanges = ReadonlyMap<string, string | null>;
@@ -281,4 +282,32 @@ export const followNames = (scenario: Scenario, kind: NamedKind, changes: NameCh
   inTimedEntries(scenario, kind, changed);
   if (kind === 'vm') inDerivedNames(scenario, changes);
   inFindings(scenario, kind, changed);
+  if (kind === 'host') inEach([scenario.proposal], ['oldHosts'], changed);
+  for (const { setup } of scenario.options ?? []) inOption(setup, kind, changes);
+};
+
+const ROWS: Partial<Record<NamedKind, (scenario: Scenario) => { name: string }[] | undefined>> = {
+  vm: ({ vms }) => vms,
+  host: ({ hosts }) => hosts,
+  cluster: ({ clusters }) => clusters,
+  site: ({ sites }) => sites,
+  array: ({ arrays }) => arrays,
+  lun: ({ arrays }) => arrays.flatMap(({ luns }) => luns),
+  network: ({ networks }) => networks,
+  server: ({ servers = [], equipment = [] }) => [...servers, ...equipment],
+  guestCluster: ({ guestClusters }) => guestClusters,
+  siteLink: ({ siteLinks }) => siteLinks,
+  store: ({ backupStores }) => backupStores,
+};
+
+/**
+ * Renames the same objects in the setup of an option, whose bill knows what is owned by its name. It keeps what was removed,
+ * and a name that would clash with one of its own.
+ */
+export const inOption = (setup: Scenario, kind: NamedKind, changes: NameChanges): void => {
+  const rows = ROWS[kind]?.(setup) ?? [];
+  const staying = new Set(rows.flatMap(({ name }) => (changes.get(name) ? [] : nameKey(name))));
+  const renamed = new Map([...changes].filter(([, to]) => to !== null && !staying.has(nameKey(to))));
+  followNames(setup, kind, renamed);
+  for (const row of rows) row.name = renamed.get(row.name) ?? row.name;
 };

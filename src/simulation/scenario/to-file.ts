@@ -89,6 +89,11 @@ const aroundMachinesIn = (scenario: Scenario): Plain => ({
   ...(scenario.tests && { tests: scenario.tests }),
 });
 
+const planIn = ({ options, newestLicenses }: Scenario): Plain => ({
+  ...(options && { options: options.map((it) => ({ ...it, setup: toFile(it.setup) })) }),
+  ...(newestLicenses && { newestLicenses }),
+});
+
 /** The fabric of these hosts follows from their pool. */
 const isOfPool = (host: string, { arrays, clusters }: Scenario): boolean =>
   arrays.some(({ pool }) => pool && clusters.find(({ name }) => name === pool.cluster)?.nodes.includes(host));
@@ -126,6 +131,7 @@ export const toFile = (scenario: Scenario): Plain => ({
   ...(scenario.namesInFiles && { namesInFiles: scenario.namesInFiles }),
   ...(scenario.applied && { applied: scenario.applied }),
   ...(scenario.ownedHardware && { ownedHardware: scenario.ownedHardware }),
+  ...planIn(scenario),
   ...(scenario.realNames !== undefined && { realNames: scenario.realNames }),
   ...(scenario.baseline && { baseline: true }),
   ...(scenario.earlierDefaults !== undefined && { earlierDefaults: scenario.earlierDefaults }),

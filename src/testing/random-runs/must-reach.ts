@@ -170,6 +170,7 @@ const NEVER_GIVEN: readonly CommandName[] = [
   'writeNote',
   'saveNote',
   'setTargets',
+  'setProposal',
   'setRunbook',
 ];
 

@@ -157,6 +157,7 @@ const COMMANDS: Partial<Record<string, Row>> & Record<Exclude<CommandName, 'inje
   changeCustomers: ['user', 'Change the number of customers', 'growth, slider, capacity, more load'],
   configureMoney: ['chart', 'Change the cost figures', 'money, prices, currency, employees, sales'],
   setTargets: ['chart', 'Change the targets', 'RTO, RPO, recovery objectives, already owned'],
+  setProposal: ['chart', 'Change the proposal', 'summary, author, unit prices'],
   setRunbook: ['chart', 'Change the runbook', 'own steps, owners, phone numbers'],
   changeDriveLetter: ['lun', 'Change the drive letter of {lun}', 'mount point, guid path'],
   updateFirmware: ['array', 'Update the firmware of {array}', 'controller firmware, flash'],

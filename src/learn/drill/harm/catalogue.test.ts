@@ -31,7 +31,7 @@ const ACTIONS = {
     prepareDisk addReplicaBroker enableReplication startInitialReplication importInitialReplica resyncVmReplication
     resumeVmReplication reverseVmReplication expandReplica stopTestFailover startReplica turnOffReplica markAsReplica
     resetReplicaStatistics createHardwareProfile createGuestProfile createHostGroup renameHostGroup deleteHostGroup moveHost
-    moveCluster changePowerPlan configureMoney setTargets setRunbook configurePlacement configurePro dismissTip writeNote saveNote
+    moveCluster changePowerPlan configureMoney setTargets setProposal setRunbook configurePlacement configurePro dismissTip writeNote saveNote
     updateFunctionalLevel updateStoragePool replaceHardware containAttack recoverDirectory setComputerPermission prestageComputer`,
 };
 

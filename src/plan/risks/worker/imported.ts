@@ -21,7 +21,7 @@ export type Origins = Pick<Scenario, 'assumptions' | 'evidence'> &
 
 /** Actions that affect no failover. */
 const OF_NO_FAILOVER =
-  /^(add|change|remove)Service$|^changeCustomers$|^(configureMoney|setTargets|setRunbook)$|HostGroup$/;
+  /^(add|change|remove)Service$|^changeCustomers$|^(configureMoney|setTargets|setProposal|setRunbook)$|HostGroup$/;
 
 /**
  * Whether the actions changed more than names and business figures, apart from injecting the faults that the import

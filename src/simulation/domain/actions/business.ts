@@ -23,6 +23,7 @@ import {
   type Actions,
 } from './field.ts';
 import { OWN_TARGET_LABELS } from '../targets/own-targets.ts';
+import { PROPOSAL_FIELDS } from '../targets/proposal.ts';
 
 const MACHINES = [0, SERVICE_LIMITS.machines] as const;
 const SERVICES = [0, SERVICE_LIMITS.services] as const;
@@ -92,8 +93,8 @@ export const TARGETS = mapValues(TARGET_LABELS, (label) =>
 );
 
 export const alreadyOwned = flag({ description: 'Only future spending counts' });
-export const keepsPlatform = flag({ description: 'No design that leaves VMware is recommended' });
-const keepsStorage = flag({ description: 'No design that replaces the owned shared storage is recommended' });
+export const keepsPlatform = flag({ description: 'No option that leaves VMware is recommended' });
+const keepsStorage = flag({ description: 'No option that replaces the owned shared storage is recommended' });
 
 export const BUSINESS_ACTIONS = {
   addService: {
@@ -141,9 +142,17 @@ export const BUSINESS_ACTIONS = {
     on: null,
     path: 'cost/targets',
     summary:
-      'Targets: the downtime and lost work that a recommended design may have. A risk that never got a target is accepted',
+      'Targets: the downtime and lost work that a recommended option may have. A risk that never got a target is accepted',
     tag: 'Cost',
     fields: allOptional({ ...TARGETS, alreadyOwned, keepsStorage, keepsPlatform }),
+  },
+  setProposal: {
+    on: null,
+    path: 'cost/proposal',
+    summary:
+      'Proposal: unit prices, own lines of the bill, hosts that are too old, and the summary. Each given field is replaced',
+    tag: 'Cost',
+    fields: PROPOSAL_FIELDS,
   },
   changeCustomers: {
     on: null,

@@ -9,7 +9,7 @@ const CHANGES_SETUP: ReadonlySet<string> = new Set<ActionName>([
   'removeHighAvailability', 'deleteVm', 'addNode', 'evictNode', 'updateCluster', 'changePowerPlan',
   'configurePlacement', 'configureHostReserves', 'configureClusterReserve', 'configureRoles', 'configurePro',
   'changeQuorum', 'configureGroup', 'configureResource', 'addService', 'changeService', 'removeService',
-  'configureMoney', 'setTargets', 'setRunbook', 'changeCustomers', 'changeDriveLetter', 'addVirtualCenter',
+  'configureMoney', 'setTargets', 'setProposal', 'setRunbook', 'changeCustomers', 'changeDriveLetter', 'addVirtualCenter',
   'enterCredentials', 'convertVm', 'createLun', 'extendLun', 'presentLun', 'deleteLun', 'moveVm', 'addDrive',
   'configureReplication', 'addReplicaBroker', 'configureReplicaServer', 'enableReplication',
   'startInitialReplication', 'configureVmReplication', 'removeVmReplication', 'deleteOtherCopy',

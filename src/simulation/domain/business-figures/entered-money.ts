@@ -14,8 +14,8 @@ const ENTERED = new Set<string>([
   'perHour',
 ]);
 
-/** The one amount outside of the figures: what an hour without a service costs. */
-const SERVICE_COST = 'costPerHour';
+/** The amounts outside of the figures: what an hour without a service costs, and the prices typed into a bill. */
+const OTHER_AMOUNTS = ['costPerHour', 'unitPrice'];
 
 /** The parts of an action that say nothing without a figure. */
 const FRAME = new Set(['do', 'at', 'vm']);
@@ -49,13 +49,13 @@ const isEntryOfMoney = (action: unknown): boolean => {
 };
 
 /**
- * Searches plain data of any format: a datacenter, actions, a drill or a story. Cost writes `stillDue` into each design
- * that it opens, from prices that are public unless they count here themselves.
+ * Searches plain data of any format: a datacenter, actions, a drill or a story. Earlier versions wrote `stillDue` into each
+ * design that they opened, from prices that are public unless they count here themselves.
  */
 export const hasEnteredMoney = (data: unknown): boolean =>
   isObject(data) &&
   (hasEnteredFigure(figuresOf(data)) ||
-    isSet(data[SERVICE_COST]) ||
+    OTHER_AMOUNTS.some((key) => isSet(data[key])) ||
     (isObject(data.money) && hasEnteredFigure({ ...data.money, stillDue: 0 })) ||
     Object.values(data).some(hasEnteredMoney));
 
@@ -68,7 +68,7 @@ export const withoutEnteredMoney = <T>(data: T): T => {
   if (isObject(figures)) return { ...data, args: withoutFigures(figures) };
   return Object.fromEntries(
     Object.entries(data)
-      .filter(([key]) => key !== SERVICE_COST)
+      .filter(([key]) => !OTHER_AMOUNTS.includes(key))
       .map(([key, inner]) => [
         key,
         key === 'money' && isObject(inner) ? withoutFigures(inner) : withoutEnteredMoney(inner),

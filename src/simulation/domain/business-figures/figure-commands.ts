@@ -1,6 +1,7 @@
-/** The `command` in the events of the two actions that change only how downtime is valued. */
+/** The `command` in the events of the actions that change only how downtime is valued. */
 export const FIGURES_COMMAND = 'Change cost figures';
 export const TARGETS_COMMAND = 'Change targets';
+export const PROPOSAL_COMMAND = 'Change proposal';
 
 export const SERVICE_COMMANDS = {
   addService: 'Add service',
@@ -12,5 +13,6 @@ export const SERVICE_COMMANDS = {
 export const COMPANY_COMMANDS: ReadonlySet<unknown> = new Set([
   FIGURES_COMMAND,
   TARGETS_COMMAND,
+  PROPOSAL_COMMAND,
   ...Object.values(SERVICE_COMMANDS),
 ]);

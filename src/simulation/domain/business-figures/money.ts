@@ -70,6 +70,8 @@ export type Figures = {
   /** The amount that an owner has yet to pay for the change that led to this datacenter. */
   stillDue: number;
   termYears: number;
+  growthPercent: number;
+  roomPerYear: number;
   sitePerYear: number;
   serverToday: number;
   hostToday: number;
@@ -98,6 +100,7 @@ export type Figures = {
   nas: number;
   immutableServer: number;
   removableDisk: number;
+  tapeLibrary: number;
   cloudStorage: number;
   providerMachine: number;
   providerStorage: number;

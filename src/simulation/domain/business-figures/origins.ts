@@ -79,11 +79,12 @@ const HINTS: Partial<Record<FigureName, string>> = {
   dependencePercent: 'If empty, calculated from the services',
   leavingPercent: '0: no customers leave',
   customersValue: '0: lost customers are not counted',
-  quote: 'Sets the discount on all purchases. Enter a quote for one order under Prices',
-  stillDue: 'Added to every design of an owner. Clear it once it is paid',
+  quote: 'Sets the discount on all purchases. Options has it as a percentage, under What stays',
+  stillDue: 'Added to every option of an owner. Clear it once it is paid',
   renewalQuote: 'For an import from VMware. If empty, the price per core applies',
   perCustomers: '0: they do not grow with customers',
   termYears: 'From 3 to 5',
+  growthPercent: 'New hosts and storage are sized for the end of the term',
 };
 
 /** Returns the note on a figure's origin. `value`: the entered value; undefined if it is not a number. */

@@ -2,6 +2,7 @@
 import { hasEnteredMoney } from '../business-figures/entered-money.ts';
 import type { Scenario } from '../scenario.ts';
 import { hasRunbook } from '../failures/runbook.ts';
+import { hasProposalTexts } from '../targets/proposal.ts';
 
 /** Matches the name of an assessed datacenter, the only mark that earlier versions of the assessment left. */
 export const ASSESSED = /^[\d,]+\sconverted\sservers? on [\d,]+ hosts/;
@@ -16,11 +17,14 @@ export const hasRealNames = (
   datacenter.realNames ?? (datacenter.assumptions !== undefined || ASSESSED.test(datacenter.name ?? ''));
 
 /**
- * Whether a datacenter has real names, entered money, or the people and phone numbers of a runbook. `work` is any plain
+ * Whether a datacenter has real names, entered money, or the texts of a runbook or a proposal. `work` is any plain
  * data that goes with it, such as its actions.
  */
 export const isPrivate = (datacenter: Parameters<typeof hasRealNames>[0], work?: unknown): boolean =>
-  hasRealNames(datacenter) || hasEnteredMoney([datacenter, work]) || hasRunbook([datacenter, work]);
+  hasRealNames(datacenter) ||
+  hasEnteredMoney([datacenter, work]) ||
+  hasRunbook([datacenter, work]) ||
+  hasProposalTexts([datacenter, work]);
 
 /** Like `isPrivate`, for a drill file. */
 export const isPrivateDrill = (file: unknown): boolean =>

@@ -28,5 +28,6 @@ export type SiteLink = {
   cut: boolean;
 };
 
-export type ScenarioSite = Pick<Site, 'name' | 'fileServers'>;
+/** `own`: the company has the place anyway, as it has every site without hosts. */
+export type ScenarioSite = Pick<Site, 'name' | 'fileServers'> & { own?: boolean | undefined };
 export type ScenarioSiteLink = Pick<SiteLink, 'name' | 'mbits' | 'km'> & { between: string[] };

@@ -1,5 +1,6 @@
 import type { HourOrigin } from '../business-figures/money.ts';
 import { type TargetName, type Targets, PRESETS, presetOf, FIRST_TARGETS } from './targets.ts';
+import type { ProposalEntries } from './proposal.ts';
 
 export type StoredTargets = {
   /** Left out: no design is recommended. */
@@ -15,6 +16,7 @@ export type StoredTargets = {
   keepsStorage?: boolean;
   /** Whether VMware must stay. */
   keepsPlatform?: boolean;
+  proposal?: ProposalEntries | undefined;
 };
 
 /** Leaves out what is not set, so that a datacenter without targets keeps its hash. */
@@ -24,12 +26,14 @@ export const storedTargets = ({
   alreadyOwned,
   keepsStorage,
   keepsPlatform,
+  proposal,
 }: StoredTargets): StoredTargets => ({
   ...(targets && { targets }),
   ...(targetsAssumed && { targetsAssumed }),
   ...(alreadyOwned !== undefined && { alreadyOwned }),
   ...(keepsStorage !== undefined && { keepsStorage }),
   ...(keepsPlatform && { keepsPlatform }),
+  ...(proposal && { proposal }),
 });
 
 /** All that a recommendation needs besides the simulated designs. */

@@ -28,6 +28,7 @@ const VERDICTS: Record<'vm' | 'host' | 'lun', Verdicts> = {
       'changeService',
       'configureMoney',
       'setTargets',
+      'setProposal',
       'setRunbook',
       'writeNote',
       'saveNote',

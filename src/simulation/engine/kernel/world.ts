@@ -16,6 +16,7 @@ import type { Queue } from './queue.ts';
 import type { RandomStream } from './random.ts';
 import type { StoredTargets } from '../../domain/targets/stored-targets.ts';
 import type { OwnRunbook } from '../../domain/failures/runbook.ts';
+import type { ProposalEntries } from '../../domain/targets/proposal.ts';
 
 /** The entity that owns a queue entry. The entry runs only if the entity's `timer` still holds its `seq`. */
 export type TimerOwner = { [K in Timed]: { kind: K; id: IdOf<K> } }[Timed];
@@ -77,7 +78,7 @@ export type ClusterDatabaseChange = {
 };
 
 /** Increase this whenever the stored form of a world changes shape. A test checks it (`docs/stored-formats.md`). */
-export const WORLD_VERSION = 49;
+export const WORLD_VERSION = 50;
 
 /** The whole state of a simulation, as plain data. `nextFact` is the id of the next event. */
 export type World = Tables & {
@@ -93,6 +94,7 @@ export type World = Tables & {
   alreadyOwned?: boolean;
   keepsStorage?: boolean;
   keepsPlatform?: boolean;
+  proposal?: ProposalEntries | undefined;
   /** If absent, the load does not depend on customers. Replaced as a whole, never edited. */
   customers?: Customers;
   /** If absent, the defaults of VMM apply. */

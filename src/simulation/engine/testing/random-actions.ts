@@ -461,6 +461,7 @@ export const RANDOM_ACTION_NAMES = (Object.keys(ACTION_GENERATORS) as CommandNam
     // Notes and targets change no outcome, and have their own tests.
     !isNoteAction(name) &&
     name !== 'setTargets' &&
+    name !== 'setProposal' &&
     name !== 'setRunbook' &&
     !(name in POOL_ACTIONS) &&
     !(name in REPLICA_GENERATORS) &&

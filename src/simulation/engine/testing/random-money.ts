@@ -15,6 +15,10 @@ export const MONEY_GENERATORS = {
       contacts: [{ name: 'Shift lead', phone: '555-0110', roles: ['manager'] }],
     },
   }),
+  setProposal: (_: Engine, dice: Dice): { name: 'setProposal'; args: Args<'setProposal'> } => ({
+    name: 'setProposal',
+    args: { ownLines: [{ item: 'Client licenses', quantity: dice.pick([20, 260]), unitPrice: 45 }] },
+  }),
   setTargets: (_: Engine, dice: Dice): { name: 'setTargets'; args: Args<'setTargets'> } => ({
     name: 'setTargets',
     args: { hostMinutes: dice.pick([0, 15, null]), alreadyOwned: dice.pick([true, false]) },

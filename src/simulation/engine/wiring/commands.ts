@@ -37,7 +37,7 @@ import { proActions } from '../manage/pro/actions.ts';
 import { serviceActions } from '../business/services/actions.ts';
 import { changeCustomers } from '../business/customers/change.ts';
 import { configureMoney } from '../business/figures/figures.ts';
-import { setTargets } from '../business/figures/targets.ts';
+import { setTargets, setProposal } from '../business/figures/targets.ts';
 import { changeDriveLetter } from '../manage/storage/volumes.ts';
 import { vmActions } from '../manage/machines/virtual-machines.ts';
 import { provisioningActions } from '../manage/provisioning/actions.ts';
@@ -137,6 +137,7 @@ const rules: CommandRules = {
   ...serviceActions,
   configureMoney,
   setTargets,
+  setProposal,
   setRunbook,
   changeCustomers,
   changeDriveLetter,

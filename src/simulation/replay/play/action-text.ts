@@ -11,6 +11,7 @@ const SUBJECTS = ['vm', 'host', 'group', 'resource', 'guestCluster', 'cluster', 
 const VERBS: Partial<Record<JournalEntry['name'], string>> = {
   configureMoney: 'Change cost figures',
   setTargets: 'Change targets',
+  setProposal: 'Change proposal',
   setRunbook: 'Change runbook',
   offlineGroup: 'Take offline',
   onlineGroup: 'Bring online',

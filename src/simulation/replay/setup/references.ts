@@ -3,6 +3,7 @@ import type { OwnedHardware } from '../../domain/targets/owned.ts';
 import type { ImportSubject } from '../../domain/import/assumptions.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { recordIn, type Source } from './read/source.ts';
+import { inOption } from '../../scenario/references.ts';
 
 /** The present name of each object that was renamed, by its name in the file; null if it was removed. */
 type Changes = ReadonlyMap<string, string | null>;
@@ -70,6 +71,8 @@ export const withReferences = (file: Scenario, source: Source): Scenario => {
   const { vms, hosts } = changes;
   if (vms.size + hosts.size === 0) return file;
   const { assumptions, evidence, applied, ownedHardware } = file;
+  const options = structuredClone(file.options);
+  for (const { setup } of options ?? []) inOption(setup, 'vm', vms);
   // What was applied has happened, so it stays even if its machines are gone.
   const renamedFix = <T extends object>(fix: T): T =>
     'evidence' in fix ? { ...fix, evidence: renamedIn(fix.evidence as object, vms) } : fix;
@@ -81,6 +84,7 @@ export const withReferences = (file: Scenario, source: Source): Scenario => {
       applied: applied.map((it) => (it.fixes ? { ...it, fixes: it.fixes.map(renamedFix) } : it)),
     }),
     ...(ownedHardware && { ownedHardware: ownedAmong(ownedHardware, source, hosts) }),
+    ...(options && { options }),
     orders: file.orders.map((it) => renamedIn(it, vms)),
     expect: file.expect.map((it) => renamedIn(it, vms)),
     randomFaults: file.randomFaults.map((it) => renamedIn(it, vms, new Set(['on']))),

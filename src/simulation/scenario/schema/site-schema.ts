@@ -12,6 +12,10 @@ export const inSite = name.optional().meta({ description: 'The site in which it 
 const site = z.strictObject({
   name,
   assumed,
+  own: z
+    .boolean()
+    .meta({ description: 'The company has this place anyway, so its hosts pay no rent for a site' })
+    .optional(),
   fileServers: listSchema(name, 64).default([]).meta({
     description: 'The servers of file share witnesses that stand in this site: FS1 for \\\\FS1\\Witness',
   }),

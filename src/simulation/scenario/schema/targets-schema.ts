@@ -1,8 +1,11 @@
-/** Schemas of the targets in a datacenter file. */
+/** Schemas of the targets, the options and the proposal in a datacenter file. */
 import { z } from 'zod';
 import { forEachTarget, TARGET_LABELS, withAttackTargets } from '../../domain/targets/stored-targets.ts';
 import { MAX_TARGET_MINUTES } from '../../domain/targets/targets.ts';
-import { measureSchema } from './fields.ts';
+import { measureSchema, textSchema, listSchema } from './fields.ts';
+import { shapeInFile } from './action-fields.ts';
+import { PROPOSAL_FIELDS, type ProposalEntries } from '../../domain/targets/proposal.ts';
+import { MAX_OPTION_NAME, MAX_OPTIONS } from '../../domain/targets/options.ts';
 
 const targets = z
   .strictObject(
@@ -20,11 +23,28 @@ const alreadyOwned = z
   .meta({ description: 'Whether only future spending counts; default: only for an import' })
   .optional();
 
+// The cast is needed because a shape that is derived from an action's fields has no static type.
+const proposal = z.strictObject(shapeInFile(PROPOSAL_FIELDS)).meta({
+  description: 'What you have entered for the bills of Options and for the proposal',
+}) as unknown as z.ZodType<ProposalEntries>;
+
+const option = z.strictObject({
+  name: textSchema(MAX_OPTION_NAME),
+  former: z
+    .boolean()
+    .meta({ description: 'It is the setup from before an option was built, and is never recommended' })
+    .optional(),
+  setup: z.looseObject({}).meta({
+    description:
+      'A datacenter file. Its sites, hosts, storage and protection count, and where its machines run',
+  }),
+});
+
 export const TARGET_FIELDS = {
   targets: targets
     .meta({
       description:
-        'The downtime and lost work that the company can bear. Without them, no design is recommended',
+        'The downtime and lost work that the company can bear. Without them, no option is recommended',
     })
     .optional(),
   targetsAssumed: z
@@ -36,8 +56,18 @@ export const TARGET_FIELDS = {
     .boolean()
     .meta({
       description:
-        'Whether the owned shared storage must stay; default: for an import, if a design then meets the targets',
+        'Whether the owned shared storage must stay; default: for an import, if an option then meets the targets',
     })
     .optional(),
   keepsPlatform: z.boolean().meta({ description: 'Whether VMware must stay' }).optional(),
+  proposal: proposal.optional(),
+  options: listSchema(option, MAX_OPTIONS)
+    .optional()
+    .meta({ description: 'Your own options in Plan, Options' }),
+  newestLicenses: z
+    .boolean()
+    .meta({
+      description: 'Whether the licenses cover the newest Windows Server, so that no bill has an upgrade',
+    })
+    .optional(),
 };

@@ -57,7 +57,12 @@ export const isPrivateWithHistory = ({ record, engine, entries, tree }: Datacent
   [record.scenario, entries, ...tree.branches.map(({ parked }) => parked?.entries)].some(isPrivatePart) ||
   isPrivate(
     {},
-    { money: engine?.world.money, runbook: engine?.world.runbook, services: engine?.world.services },
+    {
+      money: engine?.world.money,
+      runbook: engine?.world.runbook,
+      proposal: engine?.world.proposal,
+      services: engine?.world.services,
+    },
   );
 
 /**

@@ -13,5 +13,6 @@ export const REFUSED_OF_MONEY: RefusedActionCase[] = [
     pastReader: true,
   }),
   refused('no target', { do: 'setTargets' }, 'nothing-to-change hostMinutes'),
+  refused('the present proposal', { do: 'setProposal' }, 'nothing-to-change description'),
   refused('the present runbook', { do: 'setRunbook' }, 'nothing-to-change steps'),
 ];

@@ -31,6 +31,7 @@ const withCompanyOf = (before: Scenario, imported: Scenario): Scenario => {
     ...imported,
     ...storesFor(imported, before),
     ...storedTargets(before),
+    options: before.options,
     ...(before.runbook && { runbook: before.runbook }),
     ...(services && { services }),
     ...(money && { money: { ...money, sizedFor: undefined, ...imported.money } }),

@@ -1,5 +1,5 @@
-/** The targets of a datacenter, and the action that changes them. Targets do not affect the simulation. */
-import { TARGETS_COMMAND } from '../../../domain/business-figures/figure-commands.ts';
+/** The targets of a datacenter, and the actions that change them and the proposal. Targets do not affect the simulation. */
+import { TARGETS_COMMAND, PROPOSAL_COMMAND } from '../../../domain/business-figures/figure-commands.ts';
 import type { ActionArgs } from '../../../domain/actions.ts';
 import { workingCost } from '../../../domain/business-figures/cost.ts';
 import { same } from '../../../../lib/same.ts';
@@ -23,6 +23,8 @@ import type { ReadWorld } from '../../kernel/context.ts';
 import type { World } from '../../kernel/world.ts';
 import { totalExposure, hourOriginIn, moneyIn } from './figures.ts';
 import { hasOwnTargets } from '../../../domain/targets/own-targets.ts';
+import { tidyProposal } from '../../../domain/targets/proposal.ts';
+import { copy } from '../../kernel/copy.ts';
 
 const isOwned = (world: ReadWorld): boolean => world.alreadyOwned ?? world.datacenter.imported !== undefined;
 
@@ -75,5 +77,17 @@ export const setTargets: CommandRule<'setTargets'> = (ctx, change) => {
     world.targets = targets;
     delete world.targetsAssumed;
   }
+  return { ok: true, value: { at: world.now } };
+};
+
+export const setProposal: CommandRule<'setProposal'> = (ctx, change) => {
+  const world = ctx.world as World;
+  const given = Object.entries(change).filter(([, value]) => value !== undefined);
+  const proposal = tidyProposal(copy({ ...world.proposal, ...Object.fromEntries(given) }));
+  if (same(proposal, world.proposal))
+    return refuse('nothing-to-change', 'description', { what: 'The proposal' });
+  ctx.emit('ordered', {}, { data: { command: PROPOSAL_COMMAND, subject: 'Datacenter' } });
+  if (proposal) world.proposal = proposal;
+  else delete world.proposal;
   return { ok: true, value: { at: world.now } };
 };

@@ -95,7 +95,26 @@ const possiblePorts = ({ hosts, networks }: Scenario, actions: readonly ActionIn
   return [...possible];
 };
 
-export const definedNames = (scenario: Scenario, journal: readonly SavedAction[]): NeutralNames => {
+const OF_OPTIONS = [
+  'hosts',
+  'clusters',
+  'arrays',
+  'networks',
+  'sites',
+  'siteLinks',
+  'servers',
+  'backupStores',
+] as const;
+
+/** Adds the objects of the options to the lists of a datacenter, only to name them. */
+const withObjectsOfOptions = (file: Scenario): Scenario => {
+  const setups = [file, ...(file.options ?? []).map(({ setup }) => setup)];
+  const lists = OF_OPTIONS.map((key) => [key, setups.flatMap((it): object[] => it[key] ?? [])]);
+  return { ...file, ...Object.fromEntries(lists) };
+};
+
+export const definedNames = (file: Scenario, journal: readonly SavedAction[]): NeutralNames => {
+  const scenario = withObjectsOfOptions(file);
   const actions = [
     ...journal.map(({ name, args }): ActionInput => ({ action: name, fields: args })),
     ...scenario.orders.map((timedAction): ActionInput => ({ action: timedAction.do, fields: timedAction })),
@@ -129,5 +148,6 @@ export const definedNames = (scenario: Scenario, journal: readonly SavedAction[]
   names.define('HostGroup', all(scenario.hostGroups, 'hostGroup'));
   names.define('Service', all(scenario.services, 'service'));
   names.define('Item', all(scenario.library, 'libraryItem'));
+  names.define('Option', namesOf(scenario.options));
   return names;
 };

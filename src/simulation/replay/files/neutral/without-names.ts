@@ -37,9 +37,9 @@ const showsTheSame = (world: World, { state, shown }: Saved): boolean => {
   return shownChecksum({ ...world, vms: namedBack(world.vms), hosts: namedBack(world.hosts) }) === shown;
 };
 
-/** Without its amounts, a change of the cost figures may change nothing, and is then refused. */
+/** Without its amounts, a change of the cost figures or of the proposal may change nothing, and is then refused. */
 const countOf = (actions: readonly { name: string }[]): number =>
-  actions.filter(({ name }) => name !== 'configureMoney').length;
+  actions.filter(({ name }) => name !== 'configureMoney' && name !== 'setProposal').length;
 
 /** `original` and each of its branches must include their state. If it ends in the past, `whole` is the entire history. */
 export const withoutNames = (

@@ -47,6 +47,7 @@ export const WORLD_FIELDS = {
   alreadyOwned: 'copied',
   keepsStorage: 'copied',
   keepsPlatform: 'copied',
+  proposal: 'copied',
   customers: 'copied',
   placement: 'copied',
   computerObjects: 'copied',

@@ -13,7 +13,6 @@ import { readDrill } from '../src/learn/drill/read.ts';
 import { reviewOf } from '../src/learn/drill/review.ts';
 import { playMoves } from '../src/learn/drill/play.ts';
 import { agendaFor } from '../src/learn/trainer/make-agenda.ts';
-import { pricesOf } from '../src/plan/options/worker/fix-prices/answer.ts';
 
 const [MACHINES, SERVICES, NODES] = [400, 40, 10];
 const GB = 1_024;
@@ -66,7 +65,7 @@ const warmMs = (work: () => unknown): number => {
 };
 
 const tableMs = (setup: Scenario, withoutPurchases = true) =>
-  warmMs(() => runToCompletion(riskTableOf({ setup, withoutPurchases }, pricesOf)));
+  warmMs(() => runToCompletion(riskTableOf({ setup, withoutPurchases })));
 
 /**
  * From the click on Practice it to the drill, from Finish to the debrief of an attempt without the failovers, and from

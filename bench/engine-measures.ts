@@ -16,7 +16,6 @@ export const ENGINE_MEASURES = {
   churn: measure('churn-1024', 'churn-8000', 'churn-25000'),
   years: measure('years-reference', 'years-twelve'),
   cost: measure('cost'),
-  designs: measure('designs'),
   plan: measure('plan'),
   diagnose: measure('fire-150', 'fire-1500', 'ransomware-150', 'ransomware-1500'),
   table: measure('table-150', 'table-1500'),

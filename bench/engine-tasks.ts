@@ -12,14 +12,8 @@ import type * as Continuity from '../src/cli/run-continuity.ts';
 import type * as Recommend from '../src/cli/run-recommend.ts';
 import { formatCount } from '../src/lib/format/format.ts';
 import { companyFile, ordersFor, type CompanyEvent } from '../src/testing/datacenters/company.ts';
-import type * as Inquiries from '../src/plan/options/worker/questions/inquire.ts';
-import type * as Designs from '../src/plan/options/worker/table.ts';
-import type * as Exports from '../src/plan/options/worker/testing/exports.ts';
-import type * as Tables from '../src/plan/risks/worker/table/table.ts';
+import type { TableJob } from '../src/plan/risks/model/table/table.ts';
 import { runToCompletion } from '../src/lib/slices.ts';
-import type * as Jobs from '../src/plan/risks/worker/job.ts';
-import type * as Inventories from '../src/plan/risks/worker/testing/inventories.ts';
-import { PRESETS } from '../src/simulation/domain/targets/targets.ts';
 import { HOUR, MINUTE, SECOND } from '../src/simulation/domain/units.ts';
 import type * as Queries from '../src/simulation/engine/answers/queries.ts';
 import type * as Rehearsals from '../src/simulation/engine/answers/recovery/rehearsal.ts';
@@ -139,36 +133,6 @@ const plan = async (): Promise<Row[]> => {
   return rows;
 };
 
-/** What Cost calculates in its worker, in code that has not run before. */
-const designs = async (): Promise<Row[]> => {
-  const { savedAtStart } = await moduleAt<typeof Jobs>('src/plan/risks/worker/job.ts');
-  const { DesignComparison } = await moduleAt<typeof Designs>(
-    'src/plan/options/worker/table.ts',
-    'src/plan/cost/worker/table.ts',
-  );
-  const { inquire } = await moduleAt<typeof Inquiries>(
-    'src/plan/options/worker/questions/inquire.ts',
-    'src/plan/cost/worker/questions/inquire.ts',
-    'src/plan/inventory-facts/worker/inquire.ts',
-  );
-  const { designOf } = await moduleAt<typeof Inventories>('src/plan/risks/worker/testing/inventories.ts');
-  const { sheetOf, hostRows, machineRows } = await moduleAt<typeof Exports>(
-    'src/plan/options/worker/testing/exports.ts',
-    'src/plan/cost/worker/testing/exports.ts',
-  );
-  const { inventory, scenario } = await designOf([sheetOf(machineRows(40, 4)), sheetOf(hostRows(4))], {});
-  const job = { saved: savedAtStart(scenario) };
-  const pricesMs = msOf(() => DesignComparison.of(job));
-  const before = process.threadCpuUsage();
-  const requirements = { targets: PRESETS.standard.targets, alreadyOwned: true };
-  await inquire({ job, requirements, origin: { inventory, choices: { answers: {}, leftOut: [] } } });
-  const { user, system } = process.threadCpuUsage(before);
-  return [
-    infoRow('first prices of Cost, import of 40 VMs', pricesMs, 'ms', 'once'),
-    infoRow('questions of Cost, import of 40 VMs', (user + system) / 1_000, 'ms', 'once'),
-  ];
-};
-
 type Command = (args: Arguments.RunArguments, environment: CliEnvironment) => number | Promise<number>;
 
 const companyOf = (machines: number): object =>
@@ -177,14 +141,14 @@ const companyOf = (machines: number): object =>
 /** The table of Risks without its fixes, or the table of Continuity in a checkout that has that instead. */
 const table = (machines: number) => async (): Promise<Row[]> => {
   const { parseScenario } = await moduleAt<typeof Parser>('src/simulation/scenario/parse.ts');
-  const tables = await moduleAt<Partial<Record<string, typeof Tables.riskTableOf>>>(
+  const tables = await moduleAt<Partial<Record<string, (job: TableJob) => Generator<unknown>>>>(
     'src/plan/risks/worker/table/table.ts',
     'src/plan/continuity/worker/table.ts',
   );
   const read = parseScenario(companyOf(machines));
   if (!read.ok) throw new Error(read.problems[0].reason);
   const play = (tables.riskTableOf ?? tables.continuityOf)!;
-  const ms = msOf(() => runToCompletion(play({ setup: read.scenario, withoutPurchases: true }, () => [])));
+  const ms = msOf(() => runToCompletion(play({ setup: read.scenario, withoutPurchases: true })));
   return [infoRow(`the table of Risks, ${formatCount(machines)} VMs`, ms, 'ms', 'once, without the start')];
 };
 
@@ -227,7 +191,6 @@ const TASKS = {
   'years-reference': years('reference'),
   'years-twelve': years('twelve-nodes'),
   cost,
-  designs,
   plan,
 };
 export type EngineTask = keyof typeof TASKS;

@@ -27,6 +27,5 @@ const healthyRow = (frames: number): Row => {
 
 export const planRows = async (quick: boolean): Promise<Row[]> => [
   ...ENGINE_MEASURES.plan(),
-  ...(quick ? [] : ENGINE_MEASURES.designs()),
   healthyRow(quick ? 10_000 : 100_000),
 ];

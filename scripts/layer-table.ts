@@ -23,6 +23,7 @@ export const PLAN_FOLDERS = [
   'components',
   'inventory-facts',
   'import',
+  'bill',
   'risks',
   'runbook',
   'options',
@@ -132,13 +133,18 @@ export const LAYERS: Record<string, Layer> = {
   },
   years: {
     paths: ['plan/years/worker'],
-    imports: ['pool', 'options', 'setup', 'repairs', 'play', 'engine', 'scenario', 'domain'],
+    imports: ['pool', 'bill', 'options', 'setup', 'repairs', 'play', 'engine', 'scenario', 'domain'],
   },
-  risks: { paths: ['plan/risks/worker'], imports: ['pool', 'what-if', 'repairs', 'setup', ...PLAYING] },
+  bill: { paths: ['plan/bill/worker'], imports: ['engine', 'domain'] },
+  risks: {
+    paths: ['plan/risks/worker'],
+    imports: ['pool', 'bill', 'what-if', 'repairs', 'setup', ...PLAYING],
+  },
   options: {
     paths: ['plan/options/worker'],
     imports: [
       'pool',
+      'bill',
       'risks',
       'what-if',
       'inventory',
@@ -152,12 +158,12 @@ export const LAYERS: Record<string, Layer> = {
   },
   assessment: {
     paths: ['plan/assessment/worker'],
-    imports: ['pool', 'options', 'files', 'scenario', 'tables', 'engine', 'domain'],
+    imports: ['pool', 'bill', 'options', 'files', 'scenario', 'tables', 'engine', 'domain'],
     packages: ['idb'],
   },
   story: {
     paths: ['present/story'],
-    imports: ['pool', 'years', 'options', 'risks', 'files', 'conditions', ...PLAYING],
+    imports: ['pool', 'years', 'bill', 'options', 'risks', 'files', 'conditions', ...PLAYING],
     packages: ['zod'],
   },
   drill: { paths: ['learn/drill'], imports: ['conditions', ...PLAYING], packages: ['zod'] },

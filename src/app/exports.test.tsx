@@ -6,7 +6,6 @@ import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import type { ReactNode } from 'react';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { DEFAULT_HOSTS } from '../plan/assessment/model/clusters.ts';
 import { AGENDA_FORMAT } from '../simulation/domain/exercise/formats.ts';
 import { NEW_DRAFT } from '../learn/model/draft.ts';
 import { resultsIn, type HandIn, type DrillResult } from '../learn/model/result.ts';
@@ -46,13 +45,12 @@ import { writeHandIn } from '../learn/trainer/hand-in.ts';
 import { SaveResult } from '../learn/pages/trainer/save-result.tsx';
 import { SendAgenda, SendDrill } from '../learn/pages/trainer/send.tsx';
 import { createWorkshop } from '../learn/pages/trainer/workshop.ts';
-import { designTableOf } from '../plan/options/worker/table.ts';
-import { savedAtStart } from '../plan/risks/worker/job.ts';
-import { PRESETS } from '../simulation/domain/targets/targets.ts';
-import { talkAbout } from '../present/story/decision/testing/talks.ts';
 import { Present } from '../present/present.tsx';
 import { TEMPLATE } from './sharing/testing/pages.ts';
 import { ConsoleReport } from './dialogs/report.tsx';
+import { DEFAULT_HOSTS } from '../plan/assessment/model/hosts.ts';
+import { optionsOf } from '../plan/options/worker/testing/exports.ts';
+import { bestIn } from '../plan/options/model/comparison.ts';
 
 type Lab = Awaited<ReturnType<typeof openMarkedConsole>>;
 let lab: Lab;
@@ -286,9 +284,8 @@ const talk =
   (entry: string): ExportSetup =>
   async () => {
     const { figures } = valueOrThrow(await lab.link.ask('enteredMoney', {}));
-    const job = { saved: savedAtStart({ ...(await lab.saved()).scenario, money: figures }) };
-    const { outline } = talkAbout(job, designTableOf(job)!, { targets: PRESETS.standard.targets });
-    await showStage(outline);
+    const decision = optionsOf({ ...(await lab.saved()).scenario, money: figures });
+    await showStage({ decision, key: bestIn(decision)!.key });
     return async () => {
       await press(/menu$/i);
       await press(entry);

@@ -1,7 +1,6 @@
 /** Formats the questions and conditions of the command `recommend`. */
-import { findOutFor } from '../plan/options/model/order.ts';
-import type { Recommendation } from '../plan/options/model/recommend.ts';
 import type { CostQuestion } from '../plan/options/model/questions/inquiry.ts';
+import { type OptionComparison, bestIn, findOutFor } from '../plan/options/model/comparison.ts';
 
 const optionOf = (key: string, value: string | number): string =>
   `--answer ${key.includes(' ') ? `"${key}=${value}"` : `${key}=${value}`}`;
@@ -25,14 +24,15 @@ export const questionJson = (question: CostQuestion) => {
   };
 };
 
-export const inquiryLines = (result: Recommendation): string[] => {
+export const inquiryLines = (result: OptionComparison): string[] => {
+  const best = bestIn(result);
   const { questions = [], conditions = [] } = result.inquiry ?? {};
-  const asked = findOutFor(result).flatMap((text, i) => {
+  const asked = (best ? findOutFor(best, result) : []).flatMap((text, i) => {
     const question = questions.at(i);
     const more = question ? [...answerLines(question), question.hint].filter(Boolean) : [];
     return [`- Find out before ordering: ${text}`, ...more.map((line) => `    ${line}`)];
   });
-  const assumed = result.recommended ? conditions.map(({ fact, text }) => `- ${text} [${fact.key}]`) : [];
+  const assumed = best ? conditions.map(({ fact, text }) => `- ${text} [${fact.key}]`) : [];
   return [
     ...(asked.length > 0 ? ['', 'Questions:', ...asked] : []),
     ...(assumed.length > 0 ? ['', 'Conditions:', ...assumed] : []),

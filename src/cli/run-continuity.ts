@@ -19,7 +19,6 @@ import { caseStartOf } from './resume.ts';
 import { tableLines } from './run-years.ts';
 import type { Cell, Column } from '../simulation/domain/failures/outcome.ts';
 import { FAILURE_LABELS, strikeTitle } from '../simulation/domain/failures/strike.ts';
-import { pricesOf } from '../plan/options/worker/fix-prices/answer.ts';
 
 const setupIn = (args: RunArguments, environment: CliEnvironment): Scenario => {
   const { scenario, past } = readRunInput(args, environment);
@@ -112,7 +111,7 @@ export const exitCodeOf = (table: RiskTable): number => {
 
 const run = (args: RunArguments, environment: CliEnvironment): number => {
   const format = args.format === 'text' ? { column: columnLines, closing: closingLines } : JSON_FORMAT;
-  const work = riskTableOf({ setup: setupIn(args, environment) }, pricesOf);
+  const work = riskTableOf({ setup: setupIn(args, environment) });
   for (let printed = 0; ;) {
     const { value: table, done } = work.next();
     if (!table) continue;

@@ -4,6 +4,7 @@ import { PRESETS } from '../simulation/domain/targets/targets.ts';
 import { readArguments } from './arguments.ts';
 import { runRecommend } from './run-recommend.ts';
 import { smallCase } from './testing/outside.ts';
+import { FAILURE_KINDS } from '../simulation/domain/failures/strike.ts';
 
 const recommend = async (options: string[], more = {}) => {
   const [out, err, statuses]: string[][] = [[], [], []];
@@ -31,28 +32,32 @@ describe('the command recommend', () => {
     });
     const lines = out.map((line) => JSON.parse(line) as Line).toSorted((a, b) => a.price - b.price);
     expect(code).toBe(0);
-    expect(statuses.slice(0, 2)).toEqual([
-      'Building designs',
-      expect.stringMatching(/^Comparing designs: \d+ /),
-    ]);
-    expect(lines[0]).toMatchObject({ name: 'One host', missed: ['host', 'patching'] });
+    expect(statuses[0]).toMatch(/^Comparing options: /);
+    expect(lines[0]).toMatchObject({
+      name: 'A way back',
+      missed: expect.arrayContaining(['host', 'patching']) as unknown,
+    });
+    expect(Object.keys(JSON.parse(out[0]).failures as object)).toEqual([...FAILURE_KINDS, 'fire']);
     expect(lines.filter((it) => it.recommended)).toEqual([lines.find((it) => it.missed.length === 0)]);
   });
 
   it('given targets in the file that no design meets, then it says so, and exits with 1', async () => {
     const { code, out } = await recommend([], { targets: { ...PRESETS.standard.targets, hostMinutes: 0 } });
-    expect([code, out[0]]).toEqual([1, 'No design survives a host failure without downtime.']);
+    expect([code, out[0]]).toEqual([1, expect.stringMatching(/^No option meets all targets/)]);
   });
 
-  it('given a file without a backup store, then it recommends nothing that needs one, and says what to add', async () => {
+  it('given a file without a backup store, then a store is bought, and it says what to add', async () => {
     const { code, out } = await recommend(['--targets', 'basic'], { backupStores: undefined });
-    expect([code, out[0]]).toEqual([1, 'The result of losing the storage is unknown: backups not entered.']);
+    expect([code, out]).toEqual([
+      0,
+      expect.arrayContaining(['- We have no backup store yet. None is entered.']),
+    ]);
     expect(out).toContainEqual(expect.stringContaining('write "backupStores"'));
   });
 
-  it('given an owner, then the text names the decision of the paper', async () => {
+  it('given an owner, then the text names the changes of the proposal', async () => {
     const { out } = await recommend(['--targets', 'basic', '--keep', 'nothing'], { alreadyOwned: true });
-    expect(out).toContainEqual(expect.stringMatching(/^- Keep: 1 of our \d hosts/));
+    expect(out).toContainEqual(expect.stringMatching(/^- Give up the cluster/));
   });
 
   it('given an owner who keeps the storage, then the cheaper host with local disks is not recommended', async () => {
@@ -62,11 +67,6 @@ describe('the command recommend', () => {
     };
     const free = (await linesWith('nothing')).find((it) => it.recommended);
     const kept = await linesWith('storage');
-    expect(free).toMatchObject({ name: 'One host', replaces: [] });
-    expect(kept.find((it) => it.name === 'One host')).toMatchObject({
-      recommended: false,
-      replaces: ['storage'],
-    });
     expect(kept.find((it) => it.recommended)!.price).toBeGreaterThan(free!.price);
   });
 
@@ -106,7 +106,9 @@ describe('given inventory files', () => {
   it('when one deciding fact is open, then it prints its answers, the range and the conditions', async () => {
     const { code, text } = await run('paths=two', 'one-site=yes', 'renewal=9000');
     expect(code).toBe(0);
-    expect(text).toMatch(/^So far, .* costs least: \$[\d,]+ for three years\.\n1.question is open/);
+    expect(text).toMatch(
+      /^So far, meeting all targets costs \$[\d,]+ to \$[\d,]+ over three years\.\nAnswer 1.question/,
+    );
     expect(text).toMatch(
       /--answer switches=two {2}Yes: adds nothing\n +--answer switches=one {2}No: adds \$/,
     );

@@ -1,57 +1,108 @@
-/** The command `recommend`: the table of Cost, and the cheapest design that meets the targets. */
-
+/** The command `recommend`: the table of Options, and the cheapest option that meets the targets. */
+import type { Scenario } from '../simulation/domain/scenario.ts';
+import type { FigureName } from '../simulation/domain/business-figures/money.ts';
+import { isLocalDisks } from '../simulation/domain/storage/local-disks.ts';
+import { repairFigureOf } from '../simulation/replay/play/failures/everyday.ts';
+import type { PlanOption, OptionSketch } from '../plan/options/model/option.ts';
+import {
+  awaitedText,
+  allowedRangeText,
+  showsLossOf,
+  verdictOfOption,
+  standingOf,
+  optionsLeadOf,
+  proposalHeadlineOf,
+} from '../plan/options/model/text.ts';
+import { mapValues } from '../simulation/domain/actions/field.ts';
+import { worstFirst } from '../simulation/domain/failures/column.ts';
+import {
+  type OptionComparison,
+  missedBy,
+  unknownIn,
+  findOutFor,
+  bestIn,
+} from '../plan/options/model/comparison.ts';
+import { FAILURE_KINDS, FAILURE_LABELS } from '../simulation/domain/failures/strike.ts';
+import { listed } from '../simulation/domain/text/listed.ts';
+import { questionJson, inquiryLines } from './inquiry-lines.ts';
+import { type Bill, NOT_COUNTED } from '../plan/bill/model/bill.ts';
 import { amountText } from '../simulation/domain/business-figures/amount-text.ts';
-import { outcomeTimeText, noteText } from '../plan/options/model/cell-text.ts';
-import { targetText } from '../simulation/domain/targets/time-text.ts';
-import { hasNoWayBack } from '../plan/options/model/table.ts';
-import type { DesignColumn, Recommendation } from '../plan/options/model/recommend.ts';
-import { PRESETS, TARGET_ROW_LABELS, TARGET_ROWS } from '../simulation/domain/targets/targets.ts';
-import { decisionOf, columnStatusText, costVerdictOf, type Decision } from '../plan/options/model/text.ts';
-import { targetsIn } from '../simulation/engine/business/figures/targets.ts';
+import { cellText } from '../plan/risks/model/table/text.ts';
+import { isMiss } from '../simulation/domain/failures/judge.ts';
 import { priceRangeText } from '../plan/options/model/questions/text.ts';
-import { inquire } from '../plan/options/worker/questions/inquire.ts';
-import { decide, outcomeOf } from '../plan/options/worker/search.ts';
-import { playFailuresIn } from '../plan/options/worker/client.ts';
-import { DesignComparison } from '../plan/options/worker/table.ts';
-import { openForAnalysis } from '../plan/risks/worker/open.ts';
-import { formatPercent } from '../lib/format/format.ts';
 import type { RunArguments } from './arguments.ts';
-import { BadInput, type CliEnvironment } from './input.ts';
+import { type CliEnvironment, BadInput } from './input.ts';
 import { answeredIn } from './recommend-input.ts';
-import { inquiryLines, questionJson } from './inquiry-lines.ts';
+import { openForAnalysis } from '../plan/risks/worker/open.ts';
+import { PRESETS } from '../simulation/domain/targets/targets.ts';
+import { setupOf } from '../simulation/replay/setup/setup-of.ts';
+import { hasOwnTargets } from '../simulation/domain/targets/own-targets.ts';
+import { targetsIn } from '../simulation/engine/business/figures/targets.ts';
+import { rowsOf } from '../simulation/domain/failures/rows.ts';
+import { comparisonFor } from '../plan/options/worker/suggestions.ts';
+import { formatPercent } from '../lib/format/format.ts';
+import { inquire } from '../plan/options/worker/questions/inquire.ts';
 import { printable } from './run-import.ts';
-import { withThreads } from './threads.ts';
+import type { Cell } from '../simulation/domain/failures/outcome.ts';
+import { termText } from '../simulation/domain/business-figures/plan-text.ts';
 import { workersOf } from './run-years.ts';
-import { findOutFor } from '../plan/options/model/order.ts';
 
-const jsonOf = (column: DesignColumn, result: Recommendation): string => {
-  const { recommended, closest, inquiry } = result;
-  const { name, caption, bill, missed, cells, design } = column;
-  const failures = TARGET_ROWS.map((row) => {
-    const { downtimeMs, lostWorkMs, assumed, cause } = cells[row]!;
-    // JSON writes the endless times of a machine without a copy as null.
-    const noWayBack = hasNoWayBack(cells[row]!) || undefined;
-    return [
-      row,
-      { downtimeMs, lostWorkMs, noWayBack, assumed, cause: downtimeMs ? cause : undefined },
-    ] as const;
-  });
+/** Returns the assumed times that a result is mostly made of. */
+const assumedIn = ({ strike, waitsFor }: Cell, { arrays }: Scenario): FigureName[] => {
+  const isLocal =
+    strike.failure === 'array' && arrays.some((it) => it.name === strike.subject && isLocalDisks(it));
+  if (waitsFor === 'failover')
+    return [isLocal || strike.failure === 'host' ? 'standbyMinutes' : 'siteDecisionMinutes'];
+  if (waitsFor === 'restore' || waitsFor === 'installation') return ['firstRestoreHours'];
+  const isRepaired = ['hardware', 'updates', 'containment', 'directory'].includes(waitsFor);
+  return isRepaired ? [isLocal ? 'localDisksMinutes' : repairFigureOf(strike)] : [];
+};
+
+const failureJson = (cell: Cell, { setup }: PlanOption) => {
+  const { unknown, verdict, service, downtimeMs, lostWorkMs } = cell;
+  if (unknown) return { downtimeMs: null, lostWorkMs: 0, assumed: [] };
+  if (verdict === 'noCopy')
+    return { downtimeMs: null, lostWorkMs: null, noWayBack: true, assumed: [], service };
+  return {
+    downtimeMs,
+    lostWorkMs,
+    assumed: assumedIn(cell, setup),
+    ...(downtimeMs !== 0 && { cause: awaitedText(cell), service }),
+  };
+};
+
+/** `site` is the worse of both disasters, which have one target. `fire` and `array` tell them apart. */
+const failuresJson = (option: PlanOption) => {
+  const cells = mapValues(option.results as Required<PlanOption['results']>, ({ cell }) => cell);
+  const [site] = [cells.site, cells.array].sort(worstFirst);
+  return mapValues({ ...cells, site, fire: cells.site }, (cell) => failureJson(cell, option));
+};
+
+const jsonOf = (option: PlanOption, comparison: OptionComparison): string => {
+  const { recommended, closest, inquiry, options } = comparison;
+  const { key, name, caption, bill, breaches, conditions, changes, sketch } = option;
+  const unmet = [...missedBy(option), ...unknownIn(option)].map((it) => (it === 'array' ? 'site' : it));
+  const usedIn = ({ sites }: OptionSketch) =>
+    sites.flatMap((it) => (it.hosts.length > 0 && it.name ? it.name : []));
+  const closed = usedIn(options[0].sketch).filter((it) => !usedIn(sketch).includes(it));
   return JSON.stringify({
     name,
     price: bill.total,
-    missed,
-    replaces: column.breaks,
-    closes: (result.alreadyOwned && design.steps.closes) || undefined,
-    recommended: column === recommended,
-    closest: column === closest,
+    missed: FAILURE_KINDS.filter((it) => unmet.some((failure) => failure === it)),
+    replaces: breaches.filter((it) => it !== 'oldHosts'),
+    closes: (comparison.isOwned && listed(closed)) || undefined,
+    recommended: option === recommended,
+    closest: option === closest,
+    key,
     caption,
     dueNow: bill.now,
-    perYear: Math.round(bill.perYear),
+    perYear: bill.perYear,
     byCluster: bill.byCluster,
-    failures: Object.fromEntries(failures),
-    caveats: design.caveats,
-    findOut: findOutFor(result),
-    range: inquiry?.ranges[column.key],
+    failures: failuresJson(option),
+    changes: changes.map(({ title }) => title),
+    caveats: conditions,
+    findOut: findOutFor(bestIn(comparison) ?? option, comparison),
+    range: inquiry?.ranges[key],
     questions: inquiry?.questions.map(questionJson),
     conditions: inquiry?.conditions.map(({ text }) => text),
   });
@@ -69,114 +120,120 @@ const aligned = (rows: readonly string[][]): string[] => {
     .filter(Boolean);
 };
 
-const orderLines = (decision: Decision | null): string[] =>
-  decision
-    ? [
-        '',
-        `Decision: ${decision.headline}`,
-        ...decision.steps.flatMap(({ verb, items }) => items.map((item) => `- ${verb}: ${item}`)),
-      ]
-    : [];
-
 const ADD_STORE =
   'Destroyed disks and sites are not judged until the file lists its backup stores, each with its place. For a nightly backup outside, write "backupStores": [{ "name": "Backup", "outside": true }], and for none, "backupStores": [].';
 
-const textLines = (result: Recommendation): string[] => {
-  const { columns, targets, currency, years, recommended, leftOut = [] } = result;
-  const line = (label: string, textOf: (column: DesignColumn) => string, allowed = '') => [
+const tableLines = (comparison: OptionComparison): string[] => {
+  const { options, currency, inquiry } = comparison;
+  const line = (label: string, textOf: (option: PlanOption) => string, allowed = '') => [
     label,
     allowed,
-    ...columns.map(textOf),
+    ...options.map(textOf),
   ];
-  const amounts = (label: string, amountOf: (column: DesignColumn) => number) =>
-    line(label, (column) => amountText(amountOf(column), currency));
-  const { byCluster } = columns[0].bill;
-  const { headline, detail } = costVerdictOf(result);
-  const table = aligned([
+  const amounts = (label: string, amountIn: (bill: Bill) => number | undefined) =>
+    line(label, ({ bill }) => (amountIn(bill) === undefined ? '' : amountText(amountIn(bill)!, currency)));
+  const { byCluster } = options[0].bill;
+  return aligned([
     line('', ({ name }) => name, 'Allowed'),
-    line('', ({ caption }) => caption),
-    ...TARGET_ROWS.flatMap((row) => [
-      line(
-        TARGET_ROW_LABELS[row],
-        ({ cells, missed }) => outcomeTimeText(cells[row]!) + (missed.includes(row) ? ' !' : ''),
-        targetText(targets![`${row}Minutes`]),
-      ),
-      line('', ({ cells }) => noteText(cells[row]!) ?? ''),
-    ]),
-    line('Lost work', () => '', targetText(targets!.lostWorkMinutes)),
+    ...FAILURE_KINDS.flatMap((failure) => {
+      const cellIn = ({ results }: PlanOption) => results[failure]!.cell;
+      return [
+        line(
+          FAILURE_LABELS[failure],
+          (it) => cellText(cellIn(it)).time + (isMiss(cellIn(it)) ? ' !' : ''),
+          allowedRangeText(options[0].services, failure),
+        ),
+        line('', (it) => (showsLossOf(cellIn(it)) ? cellText(cellIn(it)).loss! : '')),
+      ];
+    }),
+    amounts('Now', ({ now }) => now),
+    amounts('Each year', ({ perYear }) => perYear),
+    amounts(`In ${termText(comparison)}`, ({ total }) => total),
     ...(byCluster?.clusters ?? []).map(({ name }, i) =>
-      amounts(name, ({ bill }) => bill.byCluster!.clusters[i].total),
+      amounts(`Of that, ${name}`, (bill) => bill.byCluster?.clusters[i].total),
     ),
-    ...(byCluster ? [amounts('Storage and shared parts', ({ bill }) => bill.byCluster!.shared)] : []),
-    amounts(`Price for ${years} years`, ({ bill }) => bill.total),
-    ...(result.inquiry?.questions.length
-      ? [line('Range at our estimates', ({ key }) => priceRangeText(result.inquiry!.ranges[key]!, currency))]
+    ...(byCluster ? [amounts('Of that, shared', (bill) => bill.byCluster?.shared)] : []),
+    ...(inquiry?.questions.length
+      ? [line('Range at our estimates', ({ key }) => priceRangeText(inquiry.ranges[key]!, currency))]
       : []),
-    line('', (column) => columnStatusText(column, result)),
+    line('', verdictOfOption),
+    line('', (it) => (it === bestIn(comparison) ? standingOf(it, comparison) : '')),
   ]);
-  // Leaves out the reasons of the decision paper, because they would require simulating every design.
-  const lacksStore = columns.some(({ cells }) => TARGET_ROWS.some((row) => cells[row]?.lacksStore));
-  const notes = [
-    ...(lacksStore ? [ADD_STORE] : []),
-    ...orderLines(decisionOf(result)),
-    ...(recommended?.design.caveats ?? []),
-    ...leftOut.map((reason) => `A design is left out: ${reason}`),
-    ...inquiryLines(result),
+};
+
+const textLines = (comparison: OptionComparison): string[] => {
+  const [{ headline, detail }, best, { options, leftOut, unfit }] = [
+    optionsLeadOf(comparison),
+    bestIn(comparison),
+    comparison,
   ];
+  const listOf = (title: string, items: readonly string[]) =>
+    items.length > 0 ? ['', title, ...items.map((it) => `- ${it}`)] : [];
+  const lacksStore = Object.values(options[0].results).some(
+    ({ cell }) => cell.unknown === 'backups' || cell.unknown === 'place',
+  );
   return [
     headline,
     detail,
     '',
-    ...table,
+    ...tableLines(comparison),
     '',
     '! misses a target; ~ includes an assumed time for repair or reaction',
-    ...notes,
+    NOT_COUNTED,
+    ...(lacksStore ? [ADD_STORE] : []),
+    ...leftOut.map((reason) => `A design is left out: ${reason}`),
+    ...unfit.map(({ name, reason }) => `${name} is left out: ${reason}`),
+    ...(best
+      ? [
+          ...listOf(
+            `Decision: ${proposalHeadlineOf(best, comparison)}`,
+            best.changes.map(({ title }) => title),
+          ),
+          ...listOf('This holds if:', best.conditions),
+        ]
+      : []),
+    ...inquiryLines(comparison),
   ];
 };
 
-const decisionFor = async (args: RunArguments, environment: CliEnvironment): Promise<Recommendation> => {
-  // Defaults to one thread, which uses the least processor time, because each further thread loads the engine again.
-  const count = args.workers === null ? 1 : workersOf(args);
+const comparisonIn = async (args: RunArguments, environment: CliEnvironment): Promise<OptionComparison> => {
+  // One search runs in one thread, but a wrong number is still refused.
+  if (args.workers !== null) workersOf(args);
   const { saved, origin } = await answeredIn(args, environment);
-  const own = targetsIn(openForAnalysis(saved).world);
-  const requirements = {
-    ...own,
+  const { world, history } = openForAnalysis(saved);
+  const overrides = {
     ...(args.targets && { targets: PRESETS[args.targets].targets }),
     ...(args.keep && {
       keepsStorage: args.keep.includes('storage'),
       keepsPlatform: args.keep.includes('platform'),
     }),
   };
-  if (requirements.targets === null)
+  const setup = { ...setupOf(world, history.scenario), ...overrides };
+  if (!setup.targets && !setup.services?.some(hasOwnTargets))
     throw new BadInput(
       `${args.file} has no targets. Add --targets basic, standard or critical, or add "targets" to the file.`,
     );
-  if (args.keep?.includes('storage') && !own.alreadyOwned)
+  if (args.keep?.includes('storage') && !targetsIn(world).alreadyOwned)
     throw new BadInput(
       `--keep storage needs hardware that is owned, and ${args.file} is priced as new. Add --set alreadyOwned=true.`,
     );
-  environment.progress?.('Building designs');
-  const comparison = DesignComparison.of({ saved });
-  if (comparison === null) throw new BadInput(`${args.file} has no virtual machines to find a design for.`);
-  const now = await withThreads(count, (pool) =>
-    decide(comparison, requirements, (all) => {
-      environment.progress?.(`Comparing designs: ${comparison.table.played} kinds of failure played`);
-      return count > 1 ? playFailuresIn(pool)(all) : Promise.resolve(all.map(outcomeOf));
-    }),
+  if (rowsOf(setup).length === 0)
+    throw new BadInput(`${args.file} has no running virtual machines to find a design for.`);
+  const now = comparisonFor({ setup }, undefined, (share) =>
+    environment.progress?.(`Comparing options: ${formatPercent(share)}`),
   );
   const onTrial = async (share: number) => environment.progress?.(`Trying answers: ${formatPercent(share)}`);
-  await onTrial(0);
   return {
     ...now,
-    inquiry: (await inquire({ job: { saved }, requirements, origin, now }, onTrial)) ?? undefined,
+    inquiry: (await inquire({ job: { saved }, overrides, origin, now }, onTrial)) ?? undefined,
   };
 };
 
-/** Returns the exit code: 1 if no design meets the targets. */
+/** Returns the exit code: 1 if no option meets the targets. */
 export const runRecommend = async (args: RunArguments, environment: CliEnvironment): Promise<number> => {
   try {
-    const result = await decisionFor(args, environment);
-    const lines = args.format === 'text' ? textLines(result) : result.columns.map((it) => jsonOf(it, result));
+    const result = await comparisonIn(args, environment);
+    const lines = args.format === 'text' ? textLines(result) : result.options.map((it) => jsonOf(it, result));
     for (const line of lines) environment.out(printable(line));
     return result.recommended ? 0 : 1;
   } catch (error) {

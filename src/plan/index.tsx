@@ -20,13 +20,13 @@ export const plan: Slots<PlanDialog> = {
   views: {
     'weak-points': lazyComponent(async () => (await import('./pages/risks.tsx')).Risks),
     continuity: lazyComponent(async () => (await import('./pages/runbook.tsx')).Runbook),
-    cost: lazyComponent(async () => (await import('./pages/cost.tsx')).Cost),
+    cost: lazyComponent(async () => (await import('./pages/options.tsx')).Options),
     assessment: lazyComponent(async () => (await import('./pages/assessment.tsx')).Assessment),
   },
   importDialog: { kind: 'import' },
   reportSections: {
     risks: lazyComponent(async () => (await import('./pages/risks.tsx')).RisksInReport),
-    cost: lazyComponent(async () => (await import('./pages/decision.tsx')).DecisionView),
+    cost: lazyComponent(async () => (await import('./pages/proposal.tsx')).ProposalInReport),
     continuity: lazyComponent(async () => (await import('./pages/in-report.tsx')).ContinuityInReport),
   },
   Background: lazyComponent(async () => (await import('./pages/lost-import.ts')).LostImport),

@@ -25,7 +25,7 @@ import { savesData } from '../simulation/worker/client/saves-data.ts';
 const storyFiles = () => import('./story-files.ts');
 
 const FiguresDialog = lazyComponent(
-  async () => (await import('../plan/options/views/figures-dialog.tsx')).StoryFiguresDialog,
+  async () => (await import('../plan/bill/views/figures-dialog.tsx')).StoryFiguresDialog,
 );
 
 const open: StoryLibrary['open'] = async (source, watch) => (await storyFiles()).loadStory(source, watch);

@@ -4,7 +4,6 @@ import type { DecisionToPresent } from '../plan/options/model/to-present.ts';
 import type { PlayedStory, PresenterMoney } from '../simulation/domain/replay/story.ts';
 import type { Scenario } from '../simulation/domain/scenario.ts';
 import { FNV_START, fold, mix } from '../simulation/domain/text/text-hash.ts';
-import { withHourCost } from '../plan/options/views/compared.ts';
 import type { SimMs } from '../simulation/domain/units.ts';
 import { downloadJson } from '../lib/browser/download.ts';
 import type { OpenedStory, StoryPart, StorySource, StoryWatch } from './views/use-story.ts';
@@ -123,27 +122,9 @@ const storyText = ({ files = {}, ...story }: StoryInput): string => {
   return `${JSON.stringify(story, null, 2).slice(0, -2)},\n  "files": {\n${lines.join(',\n')}\n  }\n}\n`;
 };
 
-/** The worker builds and rehearses each design. The texts are written here, because the table is too large to send. */
 const ofDecision = async (request: DecisionToPresent, watch?: StoryWatch): Promise<StoryFiles> => {
-  const [{ outlineOf }, { decisionStory }] = await Promise.all([
-    import('./story/decision/outline.ts'),
-    import('./story/decision/write.ts'),
-  ]);
-  const outline = outlineOf(request);
-  const { today, chosen, job } = outline;
-  const staged = async ({ column, outcome }: typeof today) => {
-    const design = await askStory('stageDesign', [job, column.design.source, outcome], {
-      signal: watch?.signal,
-    });
-    // The job may be older than the cost of an hour. The texts have that cost, and the file must show that it was entered.
-    return { ...design, datacenter: withHourCost(design.datacenter as Scenario, request.money) };
-  };
-  watch?.onProgress({ fraction: 0.1, text: 'Rehearsing the failure…' });
-  const open = await staged(today);
-  watch?.onProgress({ fraction: 0.4, text: 'Building the proposal…' });
-  const proposal = chosen === today ? null : await staged(chosen);
-  watch?.onProgress({ fraction: 0.8, text: 'Writing the talk…' });
-  return inOneFile(decisionStory(outline, open, proposal));
+  watch?.onProgress({ fraction: 0.1, text: 'Writing the talk…' });
+  return inOneFile(await askStory('decisionStory', [request], { signal: watch?.signal }));
 };
 
 const ofContinuity = async ({ table, setup }: PlayedTable, watch?: StoryWatch): Promise<StoryFiles> => {

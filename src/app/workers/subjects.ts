@@ -9,14 +9,8 @@ export const SUBJECTS: Subjects = {
   whatIf: async () => (await import('../../simulation/what-if/tasks.ts')).createWhatIfTasks(),
   risks: async () => (await import('../../plan/risks/worker/tasks.ts')).createRiskTasks(),
   watch: async () => (await import('../../plan/risks/worker/watch/tasks.ts')).createWatchTasks(),
-  cost: async () => (await import('../../plan/options/worker/tasks.ts')).costTasks,
-  table: async () => {
-    const [{ createTableTasks }, { pricesOf }] = await Promise.all([
-      import('../../plan/risks/worker/table/tasks.ts'),
-      import('../../plan/options/worker/fix-prices/answer.ts'),
-    ]);
-    return createTableTasks(pricesOf);
-  },
+  options: async () => (await import('../../plan/options/worker/tasks.ts')).optionTasks,
+  table: async () => (await import('../../plan/risks/worker/table/tasks.ts')).tableTasks,
   watchTable: async () => (await import('../../plan/risks/worker/table/watch/tasks.ts')).createWatchTasks(),
   averages: async () => (await import('../../plan/years/worker/averages/tasks.ts')).averageTasks,
   facts: async () => (await import('../../plan/options/worker/questions/tasks.ts')).factTasks,

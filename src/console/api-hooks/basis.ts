@@ -55,11 +55,11 @@ export const SITUATION: Basis = ({ events }) => situationIn(events);
 export const LAST_ACTION: Basis = ({ events }) =>
   lastOf(events, ({ kind }) => kind === 'ordered' || kind === 'faultInjected' || kind === 'faultHealed');
 
-/** For what assumes a repaired datacenter. It changes with the objects, and with each action but `ignored`. */
+/** For what assumes a repaired datacenter. It changes with the objects, and with each action but the `ignored` ones. */
 export const setupWithout =
-  (ignored: string): Basis =>
+  (...ignored: string[]): Basis =>
   ({ datacenter, events, names }) =>
-    `${datacenter?.run} ${names} ${lastOf(events, (it) => it.kind === 'ordered' && !isCommand(it, ignored))}`;
+    `${datacenter?.run} ${names} ${lastOf(events, (it) => it.kind === 'ordered' && !ignored.some((command) => isCommand(it, command)))}`;
 
 /** For costs over years, to which the targets are applied afterward. */
 export const DESIGN: Basis = setupWithout(TARGETS_COMMAND);

@@ -3,7 +3,7 @@
  * is opened in the same entry of My datacenters, and Undo reopens the earlier one.
  */
 import { failureOr } from '../../lib/browser/disk-space.ts';
-import type { Scenario } from '../../simulation/domain/scenario.ts';
+import type { Scenario, StoredOption } from '../../simulation/domain/scenario.ts';
 import type { LinkError } from '../../simulation/protocol/messages.ts';
 import type { Answer } from '../../simulation/protocol/queries.ts';
 import { hasRealNames } from '../../simulation/domain/import/real-names.ts';
@@ -12,12 +12,15 @@ import { writeStored } from '../ui/stored.ts';
 import type { KeptImport } from './kept-imports.ts';
 import { appliedKey, readApplied } from './lazy-files.ts';
 import { ownActions, valueOrThrow, type Changed, type MyDatacenters } from './my-datacenters.ts';
+import { withOption } from '../../simulation/domain/targets/options.ts';
 
 export type DesignChanges = {
   /** Opens what `make` returns for the open datacenter, and returns the new run. Rejects if nothing was changed. */
   change: (make: (open: Answer<'saved'>) => Promise<Changed>, input?: KeptImport) => Promise<{ run: number }>;
   /** Replaces the file of the open datacenter by an edited setup, which starts at time zero. See `Changed`. */
   saveSetup: (edited: Scenario, revision?: number) => Promise<{ run: number }>;
+  /** Adds an option, puts it in the place of the one it `replaces`, or with null removes that. `before` is what the user has edited it from. The history stays. */
+  saveOption: (option: StoredOption | null, replaces?: string, before?: Scenario) => Promise<{ run: number }>;
   /** Opens a design as a separate datacenter. */
   open: (design: Scenario) => Promise<{ run: number }>;
   /** Reverts the last change, even if the user has acted since. */
@@ -81,6 +84,16 @@ export const createDesignChanges = (link: Link, mine: MyDatacenters, base: URL):
         isEntered: true,
         revision,
       })),
+    saveOption: (option, replaces, before) =>
+      change(async ({ scenario, past }) => {
+        const stored = option && before ? { ...option, setup: asEdit(before, option.setup) } : option;
+        const isReal = stored !== null && hasRealNames(stored.setup);
+        return {
+          scenario: { ...withOption(scenario, stored, replaces), ...(isReal && { realNames: true }) },
+          past,
+          ...(before && { isEntered: true }),
+        };
+      }),
     open: async (design) => {
       const { open } = await changeable();
       return note([...stepsOf(open.run), { actions: 0, before: await mine.openBeside(design) }]);

@@ -1,6 +1,5 @@
 /** A datacenter knows that it holds the user's data, wherever it goes. */
 import { afterEach, expect, it, vi } from 'vitest';
-import { DEFAULT_HOSTS } from '../../plan/assessment/model/clusters.ts';
 import { isPrivateDrill } from '../../simulation/domain/import/real-names.ts';
 import { answer } from '../../plan/assessment/worker/tasks.ts';
 import type { AssessmentFindings } from '../../plan/assessment/worker/question.ts';
@@ -8,6 +7,7 @@ import { SAMPLE_TABLE } from '../../plan/assessment/worker/sample.ts';
 import { askTrainer } from '../../learn/trainer/client.ts';
 import { drawNight, OWN_DATACENTER } from '../../learn/pages/nights.ts';
 import { createProfile, found, openTab, type Tab } from './testing/browser.ts';
+import { DEFAULT_HOSTS } from '../../plan/assessment/model/hosts.ts';
 
 afterEach(() => vi.unstubAllGlobals());
 

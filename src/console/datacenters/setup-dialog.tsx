@@ -21,6 +21,8 @@ import { DRAFT_PICTURE } from './draft-picture.tsx';
 import type { LazyFiles } from './lazy-files.ts';
 import { saveEditedSetup, type ReadSetup } from './save-setup.ts';
 import { sessionFor, useStoredDraft, type SetupSession } from './setup-draft.ts';
+import type { EditedOption } from '../../simulation/domain/targets/options.ts';
+import { companyChangeIn } from '../../simulation/replay/setup/option.ts';
 
 type Props = { onImport: () => void; onAgenda: () => void; onClose: () => void };
 
@@ -103,8 +105,12 @@ function OfNew({ session, openFile, onAgenda, ...props }: NewProps & { session: 
 
 type OpenProps = Props & SetupStart & { files: LazyFiles };
 
-export function SetupOfOpen({ draft, ...props }: OpenProps & { draft?: number }) {
-  const wanted = { draft, isProposal: props.propose !== undefined };
+export function SetupOfOpen({
+  draft,
+  option,
+  ...props
+}: OpenProps & { draft?: number; option?: EditedOption }) {
+  const wanted = { draft, option };
   const [loading] = useState(() => props.files().then((files) => sessionFor(files, wanted)));
   // Only the child suspends. A component that suspends before it mounts loses its state, and would ask endlessly.
   return (
@@ -117,6 +123,7 @@ export function SetupOfOpen({ draft, ...props }: OpenProps & { draft?: number })
 function Loaded({ loading, ...props }: OpenProps & { loading: Promise<SetupSession> }) {
   const { origin, ...session } = use(loading);
   const openFile = async (file: Blob, keep: boolean) => (await props.files()).openFile(file, keep);
+  if (origin && session.option) return <OfOption {...props} session={{ ...session, origin }} />;
   return origin ? (
     <OfOpen {...props} first={{ ...session, origin }} />
   ) : (
@@ -208,6 +215,48 @@ function OfOpen({ first, files, onAgenda, ...props }: OpenProps & { first: Setup
       {...SHARED}
       {...props}
       {...{ kept, onDraft, saving }}
+      scenario={base}
+      onClose={close}
+    />
+  );
+}
+
+function OfOption({
+  session,
+  files,
+  onAgenda: _,
+  ...props
+}: OpenProps & { session: SetupSession & ReadSetup }) {
+  const { base, origin, kept, option } = session;
+  const { isStored, onDraft, discard, close } = useStoredDraft(session, props.onClose);
+  const { mutateAsync, error, isPending } = useReplacement(async (edited: Scenario) => {
+    const [{ mine, designs }, foreign] = [await files(), companyChangeIn(base, edited)];
+    if (foreign)
+      throw new Error(
+        `${foreign} is the same in all options. Undo that here, and change it under File, Setup.`,
+      );
+    if (!(await mine.continues(origin)))
+      throw new Error('Another datacenter was opened meanwhile. Open the one of this option again.');
+    const saved = await designs.saveOption({ name: option!.name, setup: edited }, option!.replaces, base);
+    await discard();
+    return saved;
+  });
+  const saving = {
+    // A failure is shown as `error`.
+    start: (edited: Scenario) => void mutateAsync(edited).then(close, () => {}),
+    label: 'Save option',
+    notice:
+      useDraftWarning(isStored) ||
+      'Today’s setup stays as it is. Machines, services and prices come from it.',
+    problem: error?.message ?? null,
+    isPending,
+  };
+  return (
+    <SetupDialog
+      {...SHARED}
+      {...props}
+      {...{ kept, onDraft, saving }}
+      title={`Option: ${option!.name}`}
       scenario={base}
       onClose={close}
     />

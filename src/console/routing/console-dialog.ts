@@ -7,6 +7,7 @@ import type { IncomingSource } from '../datacenters/datacenter-files.ts';
 import type { ReportSection } from '../features/report/sections.ts';
 import type { ReplicaDialogOf } from '../features/virtual-machines/replica/entries.ts';
 import type { SetupStart } from '../features/setup/editor.ts';
+import type { EditedOption } from '../../simulation/domain/targets/options.ts';
 
 export type ConsoleDialog =
   /** `host` is the host that loses power; if null, the dialog asks. */
@@ -33,8 +34,8 @@ export type ConsoleDialog =
   | { kind: 'start-again' }
   | { kind: 'open' }
   | { kind: 'new' }
-  /** `draft` is the id of a stored draft to go on with. */
-  | ({ kind: 'setup'; draft?: number } & SetupStart)
+  /** `draft` is the id of a stored draft to go on with. With `option`, Setup edits that instead of today's setup. */
+  | ({ kind: 'setup'; draft?: number; option?: EditedOption } & SetupStart)
   | { kind: 'share' }
   | { kind: 'report'; section?: ReportSection; change?: PlannedChange }
   /** A datacenter, a drill, an agenda or a result that came in a file or in a link. `others` came with that file. */

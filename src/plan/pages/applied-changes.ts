@@ -5,8 +5,8 @@ import { isTried, type FixCandidate } from '../../simulation/domain/replay/appli
 import type { ImportInput } from '../import/inventory/review.ts';
 import { formatQuantity } from '../../lib/format/format.ts';
 import { askFiles } from '../../simulation/replay/files/client.ts';
-import { askCost, askFacts } from '../options/worker/client.ts';
-import type { applyFix } from '../options/worker/applied/answer.ts';
+import { askFacts } from '../options/worker/client.ts';
+import type { applyFix } from '../risks/worker/applied/apply-fix.ts';
 import type { reimported } from '../risks/worker/applied/reimported.ts';
 import type { History } from '../../simulation/what-if/history.ts';
 import { changedName } from '../../console/datacenters/version-name.ts';
@@ -14,6 +14,7 @@ import type { DatacenterFiles } from '../../console/datacenters/datacenter-files
 import type { DesignChanges } from '../../console/datacenters/design-changes.ts';
 import { ownActions } from '../../console/datacenters/my-datacenters.ts';
 import { importOf } from './kept-import.ts';
+import { askTable } from '../risks/worker/table/client.ts';
 
 export type AppliedChanges = DesignChanges & {
   /** Applies a fix, and returns the new run. Rejects with the reason if nothing was changed. */
@@ -69,7 +70,7 @@ export const createAppliedChanges = (files: DatacenterFiles): AppliedChanges => 
     ...files.designs,
     apply: (trial) =>
       change(
-        (history, state) => askCost('applyFix', [history, state, trial]),
+        (history, state) => askTable('applyFix', [history, state, trial]),
         (name) => (isTried(trial) ? changedName(name) : name),
       ),
     reimport: async (file, input) => {
@@ -77,7 +78,7 @@ export const createAppliedChanges = (files: DatacenterFiles): AppliedChanges => 
       if (!read.ok) throw new Error(read.problems[0].reason);
       const isRetitled = input.choices.title !== before?.choices.title;
       return change(
-        (history) => askCost('reimported', [history, read.scenario]),
+        (history) => askTable('reimported', [history, read.scenario]),
         (name) => (isRetitled ? read.scenario.name : name),
         input,
       );

@@ -5,7 +5,7 @@ import { DialogPart } from '../../console/ui/loading/part.tsx';
 
 const WatchedStrike = lazyComponent(async () => (await import('./watched-strike.tsx')).WatchedStrike);
 const FiguresDialog = lazyComponent(
-  async () => (await import('../options/views/figures-dialog.tsx')).FiguresDialog,
+  async () => (await import('../bill/views/figures-dialog.tsx')).FiguresDialog,
 );
 
 export const drawWatched = (watched: WatchedStrikeProps) => (

@@ -4,7 +4,6 @@
  */
 import { Suspense, use, useState } from 'react';
 import { useClient } from '../../console/api-hooks/client.tsx';
-import { DEFAULT_HOSTS } from '../assessment/model/clusters.ts';
 import type { RisksJob } from '../risks/model/analysis.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
 import { ColumnTable } from '../assessment/views/columns.tsx';
@@ -23,6 +22,7 @@ import type { LazyFiles } from '../../console/datacenters/lazy-files.ts';
 import { changeDesign } from './change-design.ts';
 import { importOf } from './kept-import.ts';
 import { fetchJob } from '../risks/views/fetch-job.ts';
+import { DEFAULT_HOSTS } from '../assessment/model/hosts.ts';
 
 const chooseFiles = (take: (...files: File[]) => void) =>
   chooseFile(take, true, '.xlsx,.xlsm,.csv,.tsv,.txt,.json');
@@ -95,8 +95,8 @@ function Importing({
 const withAnswersOfRisks = async (kept: ImportInput, job: RisksJob): Promise<ImportInput> => {
   const { applied = [] } = job.saved.datacenter as Pick<Scenario, 'applied'>;
   if (!applied.some(({ fixes }) => fixes?.some(({ kind }) => kind === 'answer'))) return kept;
-  const { findQuestions } = await import('../options/worker/client.ts');
-  const inquiry = await findQuestions({ job, kept, requirements: { targets: null, alreadyOwned: true } });
+  const { askFacts } = await import('../options/worker/client.ts');
+  const inquiry = await askFacts('findQuestions', [{ job, kept, onlyFacts: true }]);
   const given = inquiry!.facts.flatMap((it) =>
     it.origin === 'answered' ? [[it.key, it.value] as const] : [],
   );

@@ -1,28 +1,30 @@
 /** Connects Risks, as a view and as a section of the Report, to its workers, the Map and Compare. */
 import { ImportAnswers } from '../options/views/import-answers.tsx';
 import { MarkedMap } from '../risks/views/marked-map/marked-map.tsx';
-import type { FixCallbacks } from '../risks/views/applying.tsx';
 import { RisksSection } from '../risks/views/risks-section.tsx';
 import type { WatchedFailureProps } from '../risks/views/use-watching.tsx';
 import { RisksView } from '../risks/views/risks-view.tsx';
-import { requestPrices } from '../options/worker/client.ts';
 import { findRisks } from '../risks/worker/client.ts';
 import { lazyComponent } from '../../console/ui/loading/lazy.tsx';
 import { DialogPart } from '../../console/ui/loading/part.tsx';
 import type { ViewProps } from '../../console/ui/layout/view-props.ts';
 import { EnterBackups } from '../inventory-facts/views/store-offer.tsx';
 import { answeringToolsOf } from './answering-tools.ts';
-import { changeDesign } from './change-design.ts';
 import type { ViewContext } from '../../console/routing/slots.ts';
 import type { PlanDialog } from './import-dialog.ts';
 import { drawWatched, drawFigures } from './dialogs.tsx';
 import { tableSourceOf } from './table-source.ts';
+import type { RequestPrices } from '../risks/model/prices.ts';
+import { askTable } from '../risks/worker/table/client.ts';
+import { fixCallbacksOf } from './change-design.ts';
 
 const WatchedFailure = lazyComponent(async () => (await import('./watched-failure.tsx')).WatchedFailure);
 
 const Validation = lazyComponent(
   async () => (await import('../../console/features/validation/validation.tsx')).ValidationSection,
 );
+
+const askPrices: RequestPrices = (request) => askTable('pricesOf', [request]);
 
 const dialog = (watched: WatchedFailureProps) => (
   <DialogPart title="The failure" onClose={watched.onClose}>
@@ -42,23 +44,17 @@ export function Risks({
   onPresent,
 }: ViewContext<PlanDialog>) {
   const onImportAgain = () => onOpen({ kind: 'import', isAgain: true });
-  const opened = async () => (await files()).designs;
-  const changes: FixCallbacks = {
-    apply: (trial) => changeDesign(files, ({ apply }) => apply(trial)),
-    takeBack: async () => (await opened()).takeBack(),
-    canTakeBack: async () => (await opened()).canTakeBack(),
-  };
   return (
     <EnterBackups value={() => onOpen({ kind: 'setup', section: 'protection' })}>
       <RisksView
         {...{ goTo, tab, onTab, drawWatched, drawFigures, onAgenda }}
         source={tableSourceOf(files)}
         find={findRisks}
-        askPrices={requestPrices}
+        askPrices={askPrices}
         dialog={dialog}
         map={(props) => <MarkedMap {...props} />}
         facts={<ImportAnswers {...answeringToolsOf(files)} />}
-        changes={changes}
+        changes={fixCallbacksOf({ files, goTo })}
         validation={<Validation goTo={goTo} onShow={(practice) => onCompare({ practice })} isShort />}
         onReport={() => onPrint('continuity')}
         onSetup={(start) => onOpen({ kind: 'setup', ...start })}
@@ -70,5 +66,5 @@ export function Risks({
 }
 
 export const RisksInReport = (props: Pick<ViewProps, 'goTo'> & { onReady: (isReady: boolean) => void }) => (
-  <RisksSection {...props} find={findRisks} askPrices={requestPrices} dialog={dialog} />
+  <RisksSection {...props} find={findRisks} askPrices={askPrices} dialog={dialog} />
 );

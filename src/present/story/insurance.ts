@@ -1,5 +1,4 @@
 /** The figures of the boards `closing` and `average`: the outages that the story has played, and the prices and averages of Cost. */
-import type { Bill } from '../../plan/options/model/table.ts';
 import { workingHoursIn } from '../../simulation/domain/business-figures/cost.ts';
 import { rivalsIn } from '../../simulation/domain/business-figures/plan-text.ts';
 import type { Insurance, InsuredOutage } from '../../simulation/domain/replay/insurance.ts';
@@ -8,6 +7,7 @@ import { oddsText, yearlyAmount, type BoardPlan } from './boards.ts';
 import { costSince, figureScopeOf, spokenTime, waitOf } from './figures.ts';
 import type { WrittenOutage } from './schema.ts';
 import type { Take } from './take.ts';
+import type { Bill } from '../../plan/bill/model/bill.ts';
 
 export type PlayedOutage = Omit<InsuredOutage, 'workingHours'> & { cost: number; isOver: boolean };
 

@@ -3,7 +3,7 @@
  * while a story is played ahead. The stage shows their results, and so loads neither the planner nor the reader of files.
  */
 import { billIn, planIn, yearlyPriceIn } from '../../plan/years/worker/averages/plan.ts';
-import { hoursLostIn } from '../../plan/options/worker/hours-lost.ts';
+import { hoursLostIn } from './hours-lost.ts';
 import { rough } from '../../simulation/domain/business-figures/amount-text.ts';
 import type { Vm } from '../../simulation/domain/records/virtual-machines.ts';
 import { targetsIn } from '../../simulation/engine/business/figures/targets.ts';

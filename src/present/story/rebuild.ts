@@ -1,5 +1,5 @@
 /** What a fire means for a story's company without a second site: the engine's recovery plan, from the backup alone. */
-import { inOneSite } from '../../plan/options/worker/one-site.ts';
+import { inOneSite } from './one-site.ts';
 import { worstOfRecovery, withoutWayBack, type DisasterRecovery } from '../../plan/risks/model/recovery.ts';
 import { recoveryFrom } from '../../plan/risks/worker/disasters.ts';
 import { PLAIN_STORE_NAME } from '../../simulation/domain/backup/stores.ts';

@@ -1,10 +1,10 @@
 /** All that takes time in preparing a story, for a worker. */
 import type { PlayedStory, PresenterMoney } from '../../simulation/domain/replay/story.ts';
 import { continuityStory } from './continuity/write.ts';
-import { stageDesign } from './decision/stage.ts';
 import { packedStory, type StoryFiles } from './pack.ts';
 import { datacenterFilesOf, openByBeats, type OpenStoryResult, readStory } from './open.ts';
 import { createSeekableRun } from './seekable-run.ts';
+import { decisionStory } from './decision/write.ts';
 
 /** The marks of each scenario, for which the page would otherwise play it to its end before it shows the start. */
 const marksOf = ({ beats, money }: PlayedStory) => {
@@ -27,7 +27,7 @@ export const storyTasks = {
       ? datacenterFilesOf(read.story).filter((name) => !Object.hasOwn(read.story.files ?? {}, name))
       : [];
   },
-  stageDesign,
+  decisionStory,
   continuityStory,
   packed: packedStory,
   /** Yields the story as far as it is played: after its first beat, and then from time to time. */

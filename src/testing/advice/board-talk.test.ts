@@ -5,32 +5,37 @@ import { rivalsIn } from '../../simulation/domain/business-figures/plan-text.ts'
 import { averageAt, closingAt } from '../../simulation/domain/replay/insurance.ts';
 import { PRESETS } from '../../simulation/domain/targets/targets.ts';
 import { planIn } from '../../plan/years/worker/averages/plan.ts';
-import { decide } from '../../plan/options/worker/search.ts';
-import { DesignComparison } from '../../plan/options/worker/table.ts';
 import { openStory } from '../../present/story/open.ts';
 import { datacentersOf, fileOf, played } from '../../present/story/testing/files.ts';
-import { savedAtStart } from '../../plan/risks/worker/job.ts';
 import { withBackup } from '../../present/story/rebuild.ts';
 import { createEngine } from '../../simulation/engine/engine.ts';
+import { boughtNew } from '../../plan/options/worker/testing/tables.ts';
+import type { Scenario } from '../../simulation/domain/scenario.ts';
+import { optionsOf } from '../../plan/options/worker/testing/exports.ts';
 
 const ID = 'ten-minutes-for-a-board';
 const { beats } = played(ID);
 const insurance = beats.at(-1)!.insurance!;
 const [server, cluster] = [beats[0], beats.at(-1)!].map(({ scenario }) => ({ ...scenario, orders: [] }));
 
-it('given the company of the talk and the targets Standard, then Plan recommends its cluster, and has both prices', async () => {
-  const comparisons = [server, cluster].map((one) => DesignComparison.of({ saved: savedAtStart(one) })!);
-  const { recommended, yours, years } = await decide(comparisons[0], {
-    targets: PRESETS.standard.targets,
-    alreadyOwned: false,
-  });
-  const [shown] = comparisons[1].table.designs;
-  const { equipment, details, bills } = recommended!.design;
-  expect(shown).toMatchObject({ equipment, details, bills: { bought: { total: bills.bought.total } } });
+it('given the company of the talk, then both of its prices are those of the bill, without the stores', () => {
+  const [one, two] = [server, cluster].map((it) => boughtNew({ ...it, backupStores: [] }));
   expect(insurance.designs.map(({ perYear }) => perYear)).toEqual(
-    [yours, recommended!].map(({ bill }) => Math.round(bill.total / years)),
+    [one, two].map(({ total, years }) => Math.round(total / years)),
   );
-  expect(insurance.order).toMatchObject({ now: bills.bought.now, perYear: bills.bought.perYear, years });
+  expect(insurance.order).toMatchObject({ now: two.now, perYear: two.perYear, years: two.years });
+});
+
+it('given the company of the talk and the targets Standard, then Options suggests the hosts of its cluster', () => {
+  const sizesIn = ({ hosts, arrays }: Scenario) => [
+    hosts.map(({ logicalCpus, ramMB }) => [logicalCpus, ramMB]),
+    arrays.map(({ pool }) => pool?.drives),
+  ];
+  expect(
+    sizesIn(
+      optionsOf(server, { targets: PRESETS.standard.targets, alreadyOwned: false }, true).recommended!.setup,
+    ),
+  ).toEqual(sizesIn(cluster));
 });
 
 it('given the cluster of the talk, then the hour and the losses that it avoids are those of Averages', () => {

@@ -1,6 +1,5 @@
 /** A new datacenter carries its own load: without a fault, nothing is slow, even in the busiest hour. */
 import { expect, it } from 'vitest';
-import { pricedIn } from '../../plan/options/worker/testing/tables.ts';
 import { DEGRADED_ABOVE } from '../../simulation/domain/load/contention.ts';
 import { formWarningsOf } from '../../simulation/domain/new-datacenter/advice.ts';
 import { NEW_DESIGNS, toDesign, whyNotDesign } from '../../simulation/domain/new-datacenter/designs.ts';
@@ -16,6 +15,7 @@ import { buildWorld } from '../../simulation/engine/build.ts';
 import { contentionIn } from '../../simulation/engine/load/contention.ts';
 import { parseScenario } from '../../simulation/scenario/parse.ts';
 import { eachNth } from '../sample-size.ts';
+import { lineIn, boughtNew } from '../../plan/options/worker/testing/tables.ts';
 
 const after = (...changes: Partial<FormValues>[]) => changes.reduce(withAnswer, INITIAL_ANSWERS).values;
 
@@ -87,12 +87,7 @@ const FORTY = after({ os: '2008' }, { hosts: 4 }, { machines: typicalMix(40) });
 it('given 40 machines on 2008, then one array would be slow, and all that they get are paid for', () => {
   const small = { ...FORTY, arrayUnits: undefined };
   expect([slowIn(small).includes('storage'), slowIn(FORTY)]).toEqual([true, []]);
-  const [one, all] = [small, FORTY].map(
-    (values) =>
-      pricedIn(scenarioOf(values))
-        .designs.find(({ source }) => source.kind === 'open')!
-        .bills.bought.lines.find(({ key }) => key === 'storage')!.now,
-  );
+  const [one, all] = [small, FORTY].map((values) => lineIn(boughtNew(scenarioOf(values)), 'storage')!.now);
   expect(all).toBe(FORTY.arrayUnits! * one);
 });
 

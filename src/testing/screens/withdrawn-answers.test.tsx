@@ -20,12 +20,9 @@ import { WhyPane } from '../../console/features/why/why-pane.tsx';
 import { useVerdict } from '../../console/ui/menus/checked.ts';
 import { ALL_IS_WELL } from '../../console/view-models/headline/problem-rows.ts';
 import { useRiskTable, type TableSource } from '../../plan/risks/views/table/use-table.ts';
-import type { PlayDesigns } from '../../plan/options/model/table.ts';
-import { useDesigns } from '../../plan/options/views/use-designs.ts';
 import type { FindRisks } from '../../plan/risks/model/analysis.ts';
 import { useAnalysis } from '../../plan/risks/views/use-analysis.ts';
 import { savedOf } from '../../plan/risks/worker/job.ts';
-import { playDesigns } from '../../plan/options/worker/client.ts';
 import type { PlayYears } from '../../plan/years/model/forecast.ts';
 import { useYears } from '../../plan/years/views/use-years.ts';
 import { offerText } from '../../simulation/domain/forecasts/offers.ts';
@@ -34,6 +31,7 @@ import { MINUTE } from '../../simulation/domain/units.ts';
 import { datacenter } from '../../simulation/engine/testing/datacenters.ts';
 import { accepted } from '../../simulation/engine/testing/run.ts';
 import { LIVE } from '../../simulation/protocol/frames.ts';
+import { type OptionsSource, useOptionsRun } from '../../plan/options/views/use-options.ts';
 
 afterEach(cleanup);
 
@@ -79,7 +77,10 @@ const CALM = { tone: 'calm', sentence: ALL_IS_WELL, detail: '' } as const;
 // These tests read nothing of the pool's results.
 const findRisks: FindRisks = () => held(() => ({}) as never);
 const playYears: PlayYears = () => held(() => ({}) as never);
-const playCost: PlayDesigns = (job, watch) => held(() => playDesigns(job, watch));
+const OPTIONS = {
+  readSetup: () => held(() => SCENARIO),
+  suggest: () => held(() => ({ options: [] })),
+} as unknown as OptionsSource;
 const CONTINUITY = {
   readSetup: () => held(() => SCENARIO),
   play: () => held(() => ({})),
@@ -161,7 +162,7 @@ const KINDS: Record<string, Kind> = {
   },
   Risks: hook(() => useAnalysis(findRisks).result),
   'the table of Risks': hook(() => useRiskTable(CONTINUITY).table),
-  Cost: hook(() => useDesigns(playCost).decision?.isComplete),
+  Options: hook(() => useOptionsRun(OPTIONS).comparison),
   'Years ahead': { view: <Years /> },
 };
 
@@ -219,15 +220,13 @@ const OWN_LOADERS = {
   'check their answer against the state, and have a row above': [
     'console/api-hooks/film.ts',
     'console/features/compare/proofs.tsx',
-    'plan/options/views/use-designs.ts',
     'plan/risks/views/use-analysis.ts',
     'plan/years/views/use-years.ts',
   ],
   'ask anew, without the old answer, when what they are about changes': [
     'console/store/compare/use-cause-proof.ts',
-    'plan/options/views/paper/paper.tsx',
+    'plan/options/views/averages.tsx',
     'plan/options/views/with-averages.tsx',
-    'plan/options/views/use-inquiry.ts',
   ],
   'are about a setting, a draft, the history, a dated copy or the browser': [
     'console/api-hooks/current-settings.ts',
@@ -241,7 +240,6 @@ const OWN_LOADERS = {
     'console/features/report/incident/use-report.ts',
     'console/features/time-strip/use-outline.ts',
     'plan/pages/watched-strike.tsx',
-    'plan/pages/design-failure.tsx',
     'plan/risks/views/failure-dialog.tsx',
     'plan/options/views/import-answers.tsx',
     'plan/risks/views/fetch-job.ts',

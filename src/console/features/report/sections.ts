@@ -1,6 +1,6 @@
 /** The sections of the Report, in the order in which they are printed. */
 export const SECTIONS = [
-  { id: 'cost', title: 'Decision', isHiddenInDrill: true },
+  { id: 'cost', title: 'Proposal', isHiddenInDrill: true },
   { id: 'continuity', title: 'Continuity plan', isHiddenInDrill: true },
   { id: 'change', title: 'Change plan', isHiddenInDrill: true },
   { id: 'incident', title: 'Incident', isHiddenInDrill: true },

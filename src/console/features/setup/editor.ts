@@ -47,14 +47,9 @@ const MAX_STEPS = 100;
 export type SetupStart = {
   section?: SectionId;
   row?: string;
-  /** Returns the setup with a change that Setup then shows as entered, unsaved, and as one step of Undo. */
-  propose?: (setup: Scenario) => Scenario;
 };
 
-export const createEditor = (
-  scenario: Scenario,
-  { section = 'company', row, propose }: SetupStart,
-): Editor => {
+export const createEditor = (scenario: Scenario, { section = 'company', row }: SetupStart): Editor => {
   const editor = createStore<EditorState>(() => ({
     draft: { scenario, refused: [] },
     typing: null,
@@ -70,7 +65,6 @@ export const createEditor = (
     showsAll: false,
     note: '',
   }));
-  if (propose) replaceDraft(editor, { scenario: propose(scenario), refused: [] }, 'proposal');
   goToStart(editor, { section, row });
   return editor;
 };

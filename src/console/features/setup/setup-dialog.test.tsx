@@ -148,13 +148,6 @@ describe('the dialog', () => {
     expect(onClose).not.toHaveBeenCalled();
   });
 
-  it('given a proposed change, then it is entered, and Undo takes it out', () => {
-    const { saved } = opened({ propose: (setup) => ({ ...setup, name: 'Proposed' }) });
-    expect(saved()!.name).toBe('Proposed');
-    fireEvent.click(screen.getByText('Undo proposal'));
-    expect(saved()).toEqual(START);
-  });
-
   it('given a CSV file, when it is read, then its machines replace the assumed ones', async () => {
     const { saved } = opened();
     await chooseInMore(/^Read machines/);

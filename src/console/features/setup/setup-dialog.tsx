@@ -36,6 +36,7 @@ import './setup.css';
 
 type SetupProps = SetupStart &
   Pick<MoreProps, 'chooseFile' | 'readBook' | 'onImport'> & {
+    title?: string;
     scenario: Scenario;
     /** An unsaved edit of `scenario` to go on with, and the note that explains it. */
     kept?: { draft: KeptDraft; note: string } | undefined;
@@ -70,6 +71,7 @@ const pasteAnywhere = (editor: Editor, view: SheetView, event: ClipboardEvent): 
 };
 
 export function SetupDialog({
+  title = 'Setup',
   scenario,
   kept,
   onDraft,
@@ -119,7 +121,8 @@ export function SetupDialog({
       onPaste={(event) => pasteAnywhere(editor, view, event)}
     >
       <Dialog
-        title="Setup"
+        title={title}
+        topic="Setup"
         open
         hasDraft={hasDraft}
         onClose={onClose}

@@ -1,21 +1,15 @@
 /** The assessment of physical servers: the candidates, the hosts that they need, and utilization before and after. */
 import { PARENT_LOAD } from '../../../simulation/domain/load/utilization.ts';
-import { HOST_RESERVE_MB } from '../../../simulation/domain/hosts/memory.ts';
+import { HOST_RESERVE_MB, vmMemoryMB } from '../../../simulation/domain/hosts/memory.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 import { verdictOn, type CandidateVm, type CandidateVerdict } from './candidates.ts';
-import {
-  clustersFor,
-  hostsBy,
-  candidateMemoryMB,
-  usableMemoryMB,
-  type ProposedCluster,
-  type HostChoice,
-  type HostsInput,
-  hostChoicesFor,
-} from './clusters.ts';
-import { arrayFor } from './datacenter-file.ts';
 import { averageLoadOf, busiestOf, hourlyLoadOf, type BusiestHour, type LoadQuantity } from './day.ts';
 import { equivalentProcessorsOf, type MeasuredServer } from './server.ts';
+import type { ClusterOs } from '../../../simulation/domain/versions/cluster-os.ts';
+import type { ScenarioHost, Scenario } from '../../../simulation/domain/scenario.ts';
+import { formatCount, formatQuantity } from '../../../lib/format/format.ts';
+import { moneyOf } from '../../../simulation/domain/business-figures/figures.ts';
+import { type HostChoice, usableMemoryMB } from './hosts.ts';
 
 /**
  * Flat, because tens of thousands are copied between threads. `vcpus` and `ramMB` are null for a server that stays
@@ -37,26 +31,29 @@ export type ConsolidationPlan = {
   candidates: number;
   hosts: number;
   clusters: number;
-  by: { cpu: number; memory: number };
+  /** Each size of host, such as `2 hosts, each with 16 cores and 128 GB`. */
+  sizes: string;
+  growthPercent: number;
   /** The memory assigned to the virtual machines, and Hyper-V's overhead for them. */
   memoryMB: number;
   overheadMB: number;
-  /** The model of the array of the first cluster, and the I/Os per second of all arrays. */
-  array: { model: string; iops: number };
+  /** The model of the array, or null for mirrored drives, and the I/Os per second of all storage. */
+  storage: { model: string | null; iops: number };
   /** The candidates as physical servers. */
   before: Utilization;
   after: Utilization;
-  /** With all spare hosts lost. */
+  /** With one host of each cluster lost. */
   afterLoss: Utilization;
 };
 
 export type Assessment = {
-  choice: HostChoice;
+  os: ClusterOs;
   servers: AssessedServer[];
   load: Record<LoadQuantity, DayLoad>;
   /** The average over all servers, as a fraction of 1. */
   cpuAverage: number;
-  /** null without candidates. */
+  candidates: number;
+  /** null without candidates, and for more than a datacenter can have. */
   plan: ConsolidationPlan | null;
 };
 
@@ -68,36 +65,50 @@ const utilizationBefore = (servers: readonly MeasuredServer[]): Utilization => (
   memory: sumOf(servers, ({ usedMB }) => usedMB) / sumOf(servers, ({ memoryMB }) => memoryMB),
 });
 
-const utilizationOn = (hosts: number, machines: readonly CandidateVm[], choice: HostChoice): Utilization => {
+const candidateMemoryMB = ({ ramMB }: CandidateVm): number => vmMemoryMB(ramMB);
+
+const utilizationOn = (hosts: readonly ScenarioHost[], machines: readonly CandidateVm[]): Utilization => {
   const servers = machines.map(({ server }) => server);
-  const share = (processors: number) => (processors / hosts + PARENT_LOAD.processors) / choice.processors;
+  const share = (processors: number) =>
+    (processors + hosts.length * PARENT_LOAD.processors) / sumOf(hosts, ({ logicalCpus }) => logicalCpus);
   return {
-    computers: hosts,
+    computers: hosts.length,
     cpuAverage: share(sumOf(servers, (server) => averageLoadOf(server, 'processors'))),
     cpuBusiest: share(busiestOf(servers, 'processors').amount),
-    memory: (sumOf(machines, candidateMemoryMB) / hosts + HOST_RESERVE_MB) / (choice.memoryGB * 1_024),
+    memory:
+      (sumOf(machines, candidateMemoryMB) + hosts.length * HOST_RESERVE_MB) /
+      sumOf(hosts, ({ ramMB }) => ramMB),
   };
 };
 
-const planOf = (
+export const consolidationPlanOf = (
   machines: readonly CandidateVm[],
-  clusters: readonly ProposedCluster[],
-  choice: HostChoice,
+  { hosts, clusters, arrays, money }: Scenario,
 ): ConsolidationPlan => {
-  const hosts = clusters.flat().length;
   const memoryMB = sumOf(machines, ({ ramMB }) => ramMB);
-  const arrays = clusters.map((cluster) => arrayFor(cluster, choice.os));
+  const sizes = Map.groupBy(
+    hosts,
+    ({ logicalCpus, ramMB }) => `${logicalCpus} logical processors and ${formatCount(ramMB / 1_024)} GB`,
+  );
+  const lost = new Set(clusters.map(({ nodes }) => nodes[0]));
   return {
     candidates: machines.length,
-    hosts,
+    hosts: hosts.length,
     clusters: clusters.length,
-    by: hostsBy(machines, choice),
+    sizes: Array.from(
+      sizes,
+      ([size, { length }]) => `${formatQuantity(length, 'host')}, each with ${size}`,
+    ).join('; '),
+    growthPercent: moneyOf(money).growthPercent,
     memoryMB,
     overheadMB: sumOf(machines, candidateMemoryMB) - memoryMB,
-    array: { model: arrays[0].model, iops: sumOf(arrays, ({ iops }) => iops) },
+    storage: { model: arrays[0].pool ? null : arrays[0].model, iops: sumOf(arrays, ({ iops }) => iops) },
     before: utilizationBefore(machines.map(({ server }) => server)),
-    after: utilizationOn(hosts, machines, choice),
-    afterLoss: utilizationOn(hosts - clusters.length * choice.spare, machines, choice),
+    after: utilizationOn(hosts, machines),
+    afterLoss: utilizationOn(
+      hosts.filter(({ name }) => !lost.has(name)),
+      machines,
+    ),
   };
 };
 
@@ -122,26 +133,20 @@ const loadOf = (
   };
 };
 
-/** Returns the verdict on each server, and the virtual machines of the candidates. */
-export const candidatesOn = (servers: readonly MeasuredServer[], choice: HostChoice) => {
-  const hosts = { ...choice, freeMB: usableMemoryMB(choice) };
-  const verdicts = servers.map((server) => verdictOn(server, hosts));
-  return { verdicts, machines: verdicts.flatMap(({ machine }) => machine ?? []) };
-};
-
-/** `servers` must not be empty. Hosts without a size are the largest. */
+/** `servers` must not be empty. The plan is still to be made, for the `machines`. */
 export const assess = (
   servers: readonly MeasuredServer[],
-  hostsInput: HostsInput,
-): Assessment & { clusters: ProposedCluster[] } => {
-  const choice = hostChoicesFor(servers, hostsInput).at(-1)!;
-  const { verdicts, machines } = candidatesOn(servers, choice);
-  const clusters = machines.length > 0 ? clustersFor(machines, choice) : [];
+  largest: HostChoice,
+): Omit<Assessment, 'plan'> & { machines: CandidateVm[] } => {
+  const verdicts = servers.map((server) =>
+    verdictOn(server, { ...largest, freeMB: usableMemoryMB(largest) }),
+  );
+  const machines = verdicts.flatMap(({ machine }) => machine ?? []);
   const candidates = machines.map(({ server }) => server);
   const others = servers.filter((_, i) => verdicts[i].machine === null);
   const load = (quantity: LoadQuantity) => loadOf(candidates, others, quantity);
   return {
-    choice,
+    os: largest.os,
     servers: verdicts.map(({ is, reason, machine }, i) => {
       const { name, cpuAverage, cpuPeak } = servers[i];
       return {
@@ -156,7 +161,7 @@ export const assess = (
     }),
     load: { processors: load('processors'), iops: load('iops'), mbps: load('mbps') },
     cpuAverage: utilizationBefore(servers).cpuAverage,
-    plan: machines.length > 0 ? planOf(machines, clusters, choice) : null,
-    clusters,
+    candidates: machines.length,
+    machines,
   };
 };

@@ -5,18 +5,15 @@
 import { useOpening, type OpenOther } from '../../../console/api-hooks/opening.ts';
 import type { Assessment, ConsolidationPlan, Utilization } from '../model/assessment.ts';
 import { OS_KEYS, OS_NAMES } from '../../../simulation/domain/versions/cluster-os.ts';
-import { hasSize, hostsOnVersion, type HostsInput } from '../model/clusters.ts';
 import { assessedPriceText, type ConsolidationPrice } from '../model/price.ts';
 import { assessmentHeadlineOf, sizingStepsOf } from '../model/text.ts';
-import { hardwareOffersFor } from '../../../simulation/domain/new-datacenter/offers.ts';
-import { SERVERS } from '../../../simulation/domain/new-datacenter/values.ts';
 import { formatCount, formatPercent, formatQuantity } from '../../../lib/format/format.ts';
 import { Bar } from '../../../console/ui/controls/bar.tsx';
 import { Button } from '../../../console/ui/controls/button.tsx';
 import { FormProblem } from '../../../console/ui/controls/form-row.tsx';
-import { LinkButton } from '../../../console/ui/controls/link-button.tsx';
 import { PlainTable, type TableColumn } from '../../../console/ui/controls/plain-table.tsx';
 import { AssessmentChoice } from './choice.tsx';
+import type { HostsInput } from '../model/hosts.ts';
 
 export type OpenFileProps = { openFile: OpenOther<Blob>; onOpened: () => void };
 type VerdictProps = OpenFileProps & {
@@ -40,7 +37,7 @@ export function AssessmentVerdict({
     <header className="assessment-verdict">
       <h3 aria-live="polite">{assessmentHeadlineOf(assessment)}</h3>
       {price && assessment.plan && <p aria-live="polite">{assessedPriceText(price, assessment.plan)}</p>}
-      {assessment.plan && (
+      {assessment.candidates > 0 && (
         <p>
           <Button
             look={isLost ? 'danger' : 'primary'}
@@ -60,9 +57,7 @@ export function AssessmentVerdict({
 type HostsProps = { assessment: Assessment; given: HostsInput; onChange: (hosts: HostsInput) => void };
 
 export function AssessedHosts({ assessment, given, onChange }: HostsProps) {
-  const { os = assessment.choice.os, spare } = given;
-  // Until the cheapest size of another era is known, the sizes on offer are those of the last result.
-  const choice = hasSize(given) ? given : { ...assessment.choice, spare };
+  const { os = assessment.os } = given;
   return (
     <section aria-label="Hosts needed">
       <h4>Hosts needed</h4>
@@ -71,32 +66,9 @@ export function AssessedHosts({ assessment, given, onChange }: HostsProps) {
           label="Version"
           value={os}
           options={OS_KEYS.map((it) => [it, OS_NAMES[it]] as const)}
-          onChange={(next) => onChange(hostsOnVersion(given, next))}
-        />
-        <AssessmentChoice
-          label="Host"
-          value={choice.processors}
-          options={hardwareOffersFor(choice.os).processors.map(
-            (count) => [count, `${SERVERS[count].model}, ${count} logical processors`] as const,
-          )}
-          onChange={(processors) => onChange({ ...choice, processors })}
-        />
-        <AssessmentChoice<number>
-          label="Memory of a host"
-          value={choice.memoryGB}
-          options={hardwareOffersFor(choice.os).memoryGB.map((size) => [size, `${size} GB`] as const)}
-          onChange={(memoryGB) => onChange({ ...choice, memoryGB })}
-        />
-        <AssessmentChoice
-          label="Reserve"
-          value={choice.spare}
-          options={([1, 2] as const).map((it) => [it, `N+${it}`] as const)}
-          onChange={(next) => onChange({ ...given, spare: next })}
+          onChange={(next) => onChange({ os: next })}
         />
       </div>
-      {hasSize(given) && (
-        <LinkButton onClick={() => onChange({ os, spare })}>Use the cheapest size</LinkButton>
-      )}
       {assessment.plan && (
         <ul className="assessment-working">
           {sizingStepsOf(assessment, assessment.plan).map((line) => (

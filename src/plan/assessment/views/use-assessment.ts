@@ -3,11 +3,11 @@
  * shown only once it is stored, because a reload aborts unfinished writes.
  */
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
-import { DEFAULT_HOSTS } from '../model/clusters.ts';
 import { isPrivate } from '../../../simulation/domain/import/real-names.ts';
 import { saveQuestion, loadQuestion, onHandedOver } from '../worker/saved-question.ts';
 import type { AssessmentAnswer, AssessmentFindings, AssessmentQuestion } from '../worker/question.ts';
 import { problemText } from '../../../lib/tables/sheet.ts';
+import { DEFAULT_HOSTS } from '../model/hosts.ts';
 
 export type RequestAssessment = (
   question: AssessmentQuestion,

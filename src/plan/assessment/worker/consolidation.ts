@@ -1,7 +1,6 @@
-/** Prices the hosts of an assessment beside the physical servers that they replace, with the bills of Cost. */
+/** Prices the hosts of an assessment beside the physical servers that they replace, with the one bill. */
 import type { ConsolidationPrice, PriceAmounts } from '../model/price.ts';
-import { amountOf } from '../../options/model/bill-items.ts';
-import { type BillLine, staffTimeIn } from '../../options/model/table.ts';
+import { amountOf, type BillLine, staffTimeIn } from '../../bill/model/bill.ts';
 import { designPriceOf } from '../../../simulation/domain/business-figures/design-price.ts';
 import type { Design } from '../../../simulation/domain/business-figures/designs.ts';
 import { figureNamesOf, isOfPrices } from '../../../simulation/domain/business-figures/figures.ts';
@@ -11,9 +10,9 @@ import { PRICE_LISTS } from '../../../simulation/domain/business-figures/price-l
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import { buildWorld } from '../../../simulation/engine/build.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
-import { type Baseline, baselineOf } from '../../options/worker/baseline.ts';
-import { billAsNew } from '../../options/worker/bill/bills.ts';
-import { upkeepLines } from '../../options/worker/bill/work-lines.ts';
+import { type Baseline, baselineOf } from '../../bill/worker/baseline.ts';
+import { billAsNew } from '../../bill/worker/bills.ts';
+import { upkeepLines } from '../../bill/worker/work-lines.ts';
 
 /** Returns the amounts for the term. A design that is kept has only its upkeep. */
 const amountsOf = (design: Design, baseline: Baseline, isBought: boolean): PriceAmounts => {
@@ -40,12 +39,6 @@ const amountsOf = (design: Design, baseline: Baseline, isBought: boolean): Price
 
 const baselineFor = (proposed: Scenario): Baseline =>
   baselineOf(buildWorld(proposed, proposed.seed), proposed, undefined);
-
-/** The total of `consolidationPriceOf` for the hosts alone, which is much quicker to find. */
-export const hostsTotalOf = (proposed: Scenario): number => {
-  const baseline = baselineFor(proposed);
-  return amountsOf(baseline.open, baseline, true).total;
-};
 
 /** `proposed`: a datacenter with one virtual machine for each server. */
 export const consolidationPriceOf = (proposed: Scenario): ConsolidationPrice => {

@@ -1,15 +1,14 @@
 /** The expected amounts are calculated here from the price lists. */
 import { expect, it } from 'vitest';
-import { pricedIn } from '../../options/worker/testing/tables.ts';
-import { DEFAULT_HOSTS, type HostChoice } from '../model/clusters.ts';
 import { assessedPriceText } from '../model/price.ts';
-import { hardwareOffersFor } from '../../../simulation/domain/new-datacenter/offers.ts';
-import { parseScenarioText } from '../../../simulation/scenario/parse.ts';
 import { answer } from './tasks.ts';
 import type { AssessmentFindings, AssessmentQuestion } from './question.ts';
 import { SAMPLE_TABLE } from './sample.ts';
+import { DEFAULT_HOSTS, type HostsInput } from '../model/hosts.ts';
+import { checked } from '../../../testing/datacenters/own-company.ts';
+import { optionsOf } from '../../options/worker/testing/exports.ts';
 
-const TODAY: HostChoice = { os: '2025', processors: 32, memoryGB: 256, spare: 1 };
+const TODAY: HostsInput = { os: '2025' };
 
 const ask = async (more: Partial<AssessmentQuestion> = {}) => {
   const question = {
@@ -28,7 +27,7 @@ const withTotal = (amounts: Record<string, number>) => ({
   total: Object.values(amounts).reduce((a, b) => a + b),
 });
 
-it('given the sample with 2025, then 18 servers and 3 hosts cost what the price list adds up to', async () => {
+it('given the sample with 2025, then 18 servers and 2 hosts cost what the price list adds up to', async () => {
   const { price, plan } = await ask({ hosts: TODAY });
   const roomOf = (units: number, watts: number) => 300 * units + 0.1275 * 1.56 * 8.76 * watts;
   const upkeep = (hardware: number, staff: number, room: number) => ({
@@ -63,19 +62,23 @@ it('given the sample with 2025, then 18 servers and 3 hosts cost what the price 
 it.each<Partial<AssessmentQuestion>>([
   {},
   { hosts: TODAY },
-  { hosts: { ...DEFAULT_HOSTS, spare: 2 }, figures: { host: 9_000, termYears: 5 } },
+  { figures: { host: 9_000, termYears: 5 } },
   { hosts: TODAY, figures: { host: 9_000, hostToday: 20_000, kilowattHour: 0.3 } },
-])('given %j, then Cost shows the same price for the created datacenter', async (more) => {
-  const { price, datacenter } = await ask(more);
-  const parsed = parseScenarioText(await (datacenter as Blob).text());
-  const open = parsed.ok
-    ? pricedIn(parsed.scenario).designs.find(({ source }) => source.kind === 'open')
-    : null;
-  expect([price.ways.hosts.total, price.priceYear]).toEqual([
-    open?.bills.bought.total,
-    more.hosts === TODAY ? 2025 : 2008,
-  ]);
-});
+])(
+  'given %j, then Options has the same price for the created datacenter, and suggests its hosts for everyday targets',
+  async (more) => {
+    const { price, datacenter } = await ask(more);
+    const setup = checked(JSON.parse(await (datacenter as Blob).text()) as object);
+    const { options } = optionsOf(setup);
+    const suggested =
+      options.find(({ key }) => key === 'everyday') ?? options.find(({ key }) => key === 'all')!;
+    expect([price.ways.hosts.total, price.priceYear]).toEqual([
+      options[0].bill.total,
+      more.hosts === TODAY ? 2025 : 2008,
+    ]);
+    expect(suggested.setup.hosts).toEqual(setup.hosts);
+  },
+);
 
 it('given a listed figure, when it is changed, then an amount changes, and the figure is marked as entered', async () => {
   const { price } = await ask();
@@ -98,25 +101,3 @@ it('given a server of $6,000, then keeping 17 costs their support, and buying th
     1.3 * more,
   ]);
 });
-
-const LARGE = Array.from({ length: 24 }, (_, i) => `S${i},8,${[32, 64, 76][i % 3]},10,Windows Server 2019`);
-
-it.each([
-  ['the sample', SAMPLE_TABLE, '2008'],
-  ['24 servers with 1,376 GB', ['Server,CPUs,RAM (GB),Avg CPU %,OS', ...LARGE].join('\n'), '2025'],
-] as const)(
-  'given %s, then it begins with the cheapest size that takes the most servers',
-  async (_, table, os) => {
-    const source = new Blob([table]);
-    const [first, offers] = [await ask({ source }), hardwareOffersFor(os)];
-    const others = [];
-    for (const processors of offers.processors)
-      for (const memoryGB of offers.memoryGB)
-        others.push(await ask({ source, hosts: { os, processors, memoryGB, spare: 1 } }));
-    const candidates = Math.max(...others.map(({ plan }) => plan?.candidates ?? 0));
-    const totals = others.flatMap(({ plan, price }) =>
-      plan?.candidates === candidates ? price.ways.hosts.total : [],
-    );
-    expect([first.plan.candidates, first.price.ways.hosts.total]).toEqual([candidates, Math.min(...totals)]);
-  },
-);

@@ -1,12 +1,12 @@
 /** The request and response types of an assessment of a table of servers. */
 import type { Assessment } from '../model/assessment.ts';
-import type { HostsInput } from '../model/clusters.ts';
 import type { ConsolidationPrice } from '../model/price.ts';
 import type { Figures } from '../../../simulation/domain/business-figures/money.ts';
 import type { TableChoices } from '../../../lib/tables/fields.ts';
 import type { TableReading } from '../../../lib/tables/records.ts';
 import type { OtherRow } from '../../../lib/tables/rows.ts';
 import type { TableProblem } from '../../../lib/tables/sheet.ts';
+import type { HostsInput } from '../model/hosts.ts';
 
 export type AssessmentQuestion = {
   /** The file name, or a label in its place. */

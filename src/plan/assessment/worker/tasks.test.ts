@@ -1,10 +1,7 @@
 /** The expected figures of the sample were calculated from its table. */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { DEFAULT_HOSTS } from '../model/clusters.ts';
 import { sizingStepsOf } from '../model/text.ts';
-import { hardwareOffersFor } from '../../../simulation/domain/new-datacenter/offers.ts';
-import type { Processors } from '../../../simulation/domain/new-datacenter/values.ts';
 import { MINUTE } from '../../../simulation/domain/units.ts';
 import { createEngine } from '../../../simulation/engine/engine.ts';
 import { reportOf, testIn } from '../../../testing/datacenters/validated.ts';
@@ -15,6 +12,8 @@ import { sampleSize } from '../../../testing/sample-size.ts';
 import { answer } from './tasks.ts';
 import type { AssessmentFindings, AssessmentQuestion } from './question.ts';
 import { SAMPLE_TABLE } from './sample.ts';
+import { DEFAULT_HOSTS } from '../model/hosts.ts';
+import { LIMITS } from '../../../simulation/scenario/limits.ts';
 
 const ask = async (text: string, more: Partial<AssessmentQuestion> = {}): Promise<AssessmentFindings> => {
   const source = new Blob([text]);
@@ -86,14 +85,15 @@ describe('given the twenty sample servers', async () => {
     expect([plan.memoryMB / 1_024, plan.overheadMB / 1_024]).toEqual([42.5, expect.closeTo(0.8, 1)]);
   });
 
-  it('then 1.9 hosts by CPU and 1.5 by memory make 2 + 1, a ratio of 5.7 : 1', () => {
-    expect(plan.by).toEqual({ cpu: expect.closeTo(1.9, 1), memory: expect.closeTo(1.5, 1) });
-    expect(sizingStepsOf(assessment, plan)).toContain('2 + 1 in reserve = 3 hosts, a ratio of 5.7 : 1.');
+  it('then the hosts are named with their size and their ratio', () => {
+    expect(sizingStepsOf(assessment, plan)[0]).toBe(
+      '3 hosts, each with 16 logical processors and 32 GB: a ratio of 5.7 : 1.',
+    );
   });
 
   it('then the busiest hour needs 1,014 IOPS of the 1,920 that the peaks add up to, and one MD3000i is enough', () => {
     expect([Math.round(load.iops.busiest.amount), load.iops.peaks]).toEqual([1_014, 1_920]);
-    expect(plan.array.model).toBe('PowerVault MD3000i');
+    expect(plan.storage.model).toBe('PowerVault MD3000i');
   });
 
   it('then the candidates are 10 % busy today, and three hosts 17 %', () => {
@@ -110,49 +110,34 @@ describe('given the twenty sample servers', async () => {
 
 const HEADINGS = 'Server,CPUs,RAM (GB),Avg CPU %,Peak CPU %,OS,IOPS,Mbit/s,Obstacle\n';
 
-it('given any servers and hosts, then the datacenter is valid, and survives the loss of its reserve', async () => {
+it('given any servers and version, then the datacenter is valid, and survives the loss of a host', async () => {
   const server = fc.tuple(
     fc.constantFrom('dc', 'SQL\\1', '*web', 'Cluster Group', 'x'.repeat(70)),
     fc.integer({ min: 1, max: 4 }),
     fc.constantFrom(0.5, 1, 2, 4, 6, 12, 20),
     fc.integer({ min: 2, max: 30 }),
   );
-  const hosts = fc.constantFrom('2008', '2008R2', '2012R2', '2025').chain((os) =>
-    fc.record({
-      os: fc.constant(os),
-      processors: fc.constantFrom<Processors>(...hardwareOffersFor(os).processors),
-      memoryGB: fc.constantFrom(32, 48, 128),
-      spare: fc.constantFrom(1, 2),
-    }),
-  );
+  const hosts = fc.constantFrom('2008', '2008R2', '2012R2', '2025').map((os) => ({ os }));
   const servers = fc.array(server, { minLength: 1, maxLength: 50, size: 'max' });
-  const property = fc.property(servers, hosts, fc.tuple(fc.nat(), fc.nat()), async (all, choice, lost) => {
+  const property = fc.property(servers, hosts, fc.nat(), async (all, choice, lost) => {
     const rows = all.map(([name, ...figures], i) => [`${name} ${i}`, ...figures, 60].join());
     const findings = await ask(HEADINGS + rows.join('\n'), { hosts: choice });
     expect(findings.assessment?.plan?.candidates).toBe(all.length);
-    expect(await downAfter(findings, lost.slice(0, choice.spare))).toEqual([]);
+    expect(await downAfter(findings, [lost])).toEqual([]);
   });
   await fc.assert(property, { seed: 2008, numRuns: sampleSize(15, 1_500) });
 });
 
-const ON_SMALL_HOSTS = { hosts: { os: '2008', processors: 8, memoryGB: 32, spare: 1 } } as const;
-
-it('given a server that is larger than the chosen hosts, then it stays physical; without a choice, they are large enough', async () => {
-  const table = `${HEADINGS}A,2,48,5,20,2003`;
-  expect((await ask(table, ON_SMALL_HOSTS)).assessment?.servers).toMatchObject([
-    { is: 'no', reason: expect.stringContaining('48 GB of memory') },
-  ]);
-  expect((await ask(table)).assessment).toMatchObject({ servers: [{ is: 'yes' }], choice: { memoryGB: 64 } });
-});
-
 it('given more servers than one cluster holds, then there are several, up to the limits of a datacenter', async () => {
-  const table = (length: number) => HEADINGS + Array.from({ length }, (_, i) => `S${i},2,16,5,20`).join('\n');
-  // A host holds one machine of 16 GB, so a cluster holds 15.
-  const { clusters, arrays, hosts } = await scenarioOf(await ask(table(31), ON_SMALL_HOSTS));
-  expect([clusters.length, arrays.length, hosts.length]).toEqual([3, 3, 34]);
-  expect((await ask(table(1_000), ON_SMALL_HOSTS)).datacenter).toMatch(
-    /^A datacenter has at most 1,000 hosts/,
+  const table = (length: number) => HEADINGS + Array.from({ length }, (_, i) => `S${i},2,48,5,20`).join('\n');
+  expect((await scenarioOf(await ask(table(80), { hosts: { os: '2008' } }))).clusters.length).toBeGreaterThan(
+    1,
   );
+  const { datacenter, assessment } = await ask(table(LIMITS.vms + 1));
+  expect([datacenter, assessment!.candidates]).toEqual([
+    expect.stringMatching(/^A datacenter has at most/),
+    LIMITS.vms + 1,
+  ]);
 });
 
 it.each([
@@ -177,11 +162,11 @@ describe('given servers of today', () => {
 
   it('when no version is chosen, then they get hosts of 2025 with shared volumes, and an old system must be upgraded', async () => {
     const findings = await ask(table);
-    expect(findings.assessment?.choice).toEqual({ os: '2025', processors: 32, memoryGB: 128, spare: 1 });
+    expect(findings.assessment?.os).toBe('2025');
     expect(reasonsOf(findings)[2]).toMatch(/^Upgrade to Windows Server 2025: its system is not a supported/);
     const { clusters, arrays, vms } = await scenarioOf(findings);
-    expect(clusters).toMatchObject([{ os: '2025', quorumModel: 'NDM' }]);
-    expect(arrays[0].luns.map(({ kind }) => kind)).toEqual(['plain', 'csv', 'csv', 'plain']);
+    expect(clusters).toMatchObject([{ os: '2025', quorumModel: 'NCM' }]);
+    expect(arrays[0].luns.map(({ kind }) => kind)).toEqual(['csv', 'csv']);
     // 60 % of 16 cores, on virtual processors that are three quarters busy.
     expect(vms.find(({ name }) => name === 'A')).toMatchObject({ guest: 'windows-2022', vcpus: 13 });
     expect(await downAfter(findings, [0])).toEqual([]);

@@ -1,9 +1,7 @@
 /** Reads a table of physical servers and assesses them. */
-import { consolidationPriceOf, hostsTotalOf } from './consolidation.ts';
-import { assess } from '../model/assessment.ts';
+import { consolidationPriceOf } from './consolidation.ts';
+import { assess, consolidationPlanOf } from '../model/assessment.ts';
 import { NO_NAMES } from '../../../simulation/domain/import/names-in-files.ts';
-import type { ProposedCluster, HostChoice } from '../model/clusters.ts';
-import { datacenterFileOf } from '../model/datacenter-file.ts';
 import { basisOf, figureNamesOf } from '../../../simulation/domain/business-figures/figures.ts';
 import type { Figures } from '../../../simulation/domain/business-figures/money.ts';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
@@ -12,11 +10,16 @@ import { LIMITS } from '../../../simulation/scenario/limits.ts';
 import { parseScenarioText } from '../../../simulation/scenario/parse.ts';
 import { readBook } from '../../../lib/tables/read-book.ts';
 import { readRecords } from '../../../lib/tables/records.ts';
-import { cheapestHosts } from './cheapest-hosts.ts';
 import type { AssessmentAnswer, AssessmentFindings, AssessmentQuestion, TruncatedList } from './question.ts';
 import { SAMPLE_TABLE } from './sample.ts';
 import { SERVER_FIELDS } from './server-fields.ts';
 import { serversIn } from './servers.ts';
+import type { ClusterOs } from '../../../simulation/domain/versions/cluster-os.ts';
+import type { CandidateVm } from '../model/candidates.ts';
+import { type HostChoice, largestHostFor } from '../model/hosts.ts';
+import { candidatesFileOf } from '../model/datacenter-file.ts';
+import { cheapestClusterFor } from '../../options/worker/new-designs.ts';
+import { toFile } from '../../../simulation/scenario/to-file.ts';
 
 const LISTED = 100;
 const truncated = <T>(all: readonly T[]): TruncatedList<T> => ({
@@ -27,38 +30,35 @@ const truncated = <T>(all: readonly T[]): TruncatedList<T> => ({
 const refused = (reason: string) => ({ datacenter: reason, scenario: null });
 
 /** Leaves out the figures of the other price list: one of 2008 would put a later datacenter on that list. */
-const figuresFor = ({ os }: HostChoice, entered: Partial<Figures> = {}): Partial<Figures> =>
+const figuresFor = (os: ClusterOs, entered: Partial<Figures> = {}): Partial<Figures> =>
   Object.fromEntries(
     figureNamesOf(basisOf({}, os).priceYear).flatMap((name) =>
       name in entered ? [[name, entered[name]]] : [],
     ),
   );
 
-/** The price is that of the file, so Cost shows the same once the datacenter is created. */
+/** The hosts are those that Options suggests, and the price is that of the file, so both pages agree once it is created. */
 const datacenterOf = (
-  clusters: readonly ProposedCluster[],
-  choice: HostChoice,
+  machines: readonly CandidateVm[],
+  largest: HostChoice,
   realNames: boolean,
   figures: AssessmentQuestion['figures'],
 ): Pick<AssessmentFindings, 'datacenter'> & { scenario: Scenario | null } => {
-  const [hosts, vms] = [clusters.flat().length, clusters.flat(2).length];
-  if (vms === 0) return refused('There are no candidates.');
-  if (hosts > LIMITS.hosts || clusters.length > LIMITS.clusters || vms > LIMITS.vms)
+  if (machines.length === 0) return refused('There are no candidates.');
+  if (machines.length > LIMITS.vms)
     return refused(
-      `A datacenter has at most ${formatCount(LIMITS.hosts)} hosts, ${LIMITS.clusters} clusters and ${formatCount(LIMITS.vms)} virtual machines, so this one is neither created nor priced. Choose larger hosts, or assess a part of the table.`,
+      `A datacenter has at most ${formatCount(LIMITS.vms)} virtual machines, so no hosts are planned. Assess a part of the table.`,
     );
-  const name = `${formatQuantity(vms, 'converted server')} on ${formatCount(hosts)} hosts`;
-  const file = datacenterFileOf(clusters, choice, name);
-  const money = { ...file.money, ...figuresFor(choice, figures) };
-  const text = JSON.stringify({
-    ...file,
-    ...(Object.keys(money).length > 0 && { money }),
-    realNames,
-    namesInFiles: NO_NAMES,
-  });
-  const parsed = parseScenarioText(text);
-  // Creating the datacenter reports the problems of its file.
-  return { datacenter: new Blob([text]), scenario: parsed.ok ? parsed.scenario : null };
+  const file = candidatesFileOf(machines, largest);
+  const read = parseScenarioText(
+    JSON.stringify({ ...file, money: { ...file.money, ...figuresFor(largest.os, figures) } }),
+  );
+  const design = read.ok ? cheapestClusterFor(read.scenario) : read.problems[0];
+  if ('reason' in design)
+    return refused(`No hosts can be planned. ${design.reason} Assess a part of the table.`);
+  const name = `${formatQuantity(machines.length, 'converted server')} on ${formatCount(design.hosts.length)} hosts`;
+  const scenario: Scenario = { ...design, name, baseline: true, realNames, namesInFiles: NO_NAMES };
+  return { datacenter: new Blob([JSON.stringify(toFile(scenario))]), scenario };
 };
 
 const isSample = async (source: Blob): Promise<boolean> =>
@@ -81,12 +81,10 @@ export const answer = async (question: AssessmentQuestion): Promise<AssessmentAn
   };
   if (servers.length === 0 || (problems.length > 0 && !question.leaveOut))
     return { ...findings, assessment: null, datacenter: 'The table has not been assessed.', price: null };
-  const choice = cheapestHosts(servers, question.hosts, (...hosts) => {
-    const { scenario } = datacenterOf(...hosts, false, question.figures);
-    return scenario && hostsTotalOf(scenario);
-  });
-  const { clusters, ...assessment } = assess(servers, choice);
-  const { datacenter, scenario } = datacenterOf(clusters, choice, findings.isOwn, question.figures);
+  const largest = largestHostFor(servers, question.hosts);
+  const { machines, ...assessed } = assess(servers, largest);
+  const { datacenter, scenario } = datacenterOf(machines, largest, findings.isOwn, question.figures);
+  const assessment = { ...assessed, plan: scenario && consolidationPlanOf(machines, scenario) };
   return { ...findings, assessment, datacenter, price: scenario && consolidationPriceOf(scenario) };
 };
 

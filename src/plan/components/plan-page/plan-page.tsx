@@ -19,7 +19,7 @@ const ActionsSheet = lazyComponent(
 );
 
 type PlanPageProps = {
-  title: 'Risks' | 'Runbook' | 'Cost';
+  title: 'Risks' | 'Runbook' | 'Options';
   onReport: () => void;
   /** The entries of the More menu that precede Manual. */
   more: readonly Action[];

@@ -1,4 +1,5 @@
 /** The collapsible section Averages, which weighs downtime against price for a cluster and for unclustered hosts. */
+import { useQuery } from '@tanstack/react-query';
 import { amountText, roughText } from '../../../simulation/domain/business-figures/amount-text.ts';
 import { workingHourText } from '../../../simulation/domain/business-figures/hour-text.ts';
 import { minutesText, type PlanText } from '../../../simulation/domain/business-figures/plan-text.ts';
@@ -7,12 +8,14 @@ import {
   type CostPlan,
   type DesignCost,
 } from '../../../simulation/domain/business-figures/plan.ts';
-import { referenceIn } from '../model/recommend.ts';
-import type { DesignCandidate } from '../model/table.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 import { FigureTable } from './figure-table.tsx';
-import { withHourCost, type ComparedDesigns } from './compared.ts';
 import { WithAverages, type PlayAverages } from './with-averages.tsx';
+import type { AveragedDesign } from '../model/option.ts';
+import type { Scenario } from '../../../simulation/domain/scenario.ts';
+import { useClient } from '../../../console/api-hooks/client.tsx';
+import { useDatacenter } from '../../../console/store/hooks.tsx';
+import { DESIGN } from '../../../console/api-hooks/basis.ts';
 
 type Pair = [cluster: DesignCost, without: DesignCost];
 
@@ -74,34 +77,36 @@ function Balance({ pair, plan }: { pair: Pair; plan: CostPlan & PlanText }) {
   );
 }
 
-const asInTable = ({ name, bills }: DesignCandidate, { designs: [own] }: CostPlan): DesignCost => ({
+const asCompared = ({ name, price }: AveragedDesign, { designs: [own] }: CostPlan): DesignCost => ({
   ...own,
   name,
-  price: bills.bought.total,
+  price,
 });
 
-/**
- * Compares the open datacenter with the cheapest new design of the opposite kind: with a cluster if it has none, and
- * vice versa.
- */
-export function Averages({ run: { decision, money }, play }: { run: ComparedDesigns; play: PlayAverages }) {
-  const open = referenceIn(decision).design;
-  const other = [...decision.all, ...decision.excluded]
-    .map(({ design }) => design)
-    .filter(
-      ({ source, hasCluster }) => source.kind === 'new' && !source.reuses && hasCluster !== open.hasCluster,
-    )
-    .toSorted((a, b) => a.bills.bought.total - b.bills.bought.total)
-    .at(0);
-  if (!other) return <p>No design could be built to compare this datacenter with.</p>;
-  const sourceOf = ({ source }: DesignCandidate) =>
-    source.kind === 'new' ? { ...source, scenario: withHourCost(source.scenario, money) } : undefined;
-  const pairOf = (own: DesignCost, its: DesignCost): Pair => (open.hasCluster ? [own, its] : [its, own]);
+export type AveragesTools = {
+  play: PlayAverages;
+  pairOf: (setup: Scenario) => Promise<[AveragedDesign, AveragedDesign] | null>;
+};
+
+export function Averages({ setup, play, pairOf }: AveragesTools & { setup: Scenario }) {
+  const { data: pair, error } = useQuery({
+    queryKey: [useClient().scope, 'averagesPair', useDatacenter(DESIGN)],
+    queryFn: () => pairOf(setup),
+    staleTime: 'static',
+    structuralSharing: false,
+  });
+  if (error) return <p role="alert">The averages could not be calculated. {error.message}</p>;
+  if (!pair) return pair === null && <p>No design could be built to compare this datacenter with.</p>;
   return (
-    <WithAverages play={play} source={sourceOf(open)}>
-      {(plan) => (
-        <WithAverages play={play} source={sourceOf(other)}>
-          {(its) => <Balance pair={pairOf(asInTable(open, plan), asInTable(other, its))} plan={plan} />}
+    <WithAverages play={play} other={pair[0]}>
+      {(first) => (
+        <WithAverages play={play} other={pair[1]}>
+          {(second) => (
+            <Balance
+              pair={[asCompared(pair[0], first), asCompared(pair[1], second)]}
+              plan={pair[0].job ? second : first}
+            />
+          )}
         </WithAverages>
       )}
     </WithAverages>

@@ -1,42 +1,36 @@
-/**
- * The fold of conditions: what the signature rests on, the facts of an import, the assumed times behind each "~", and
- * the company figures behind the cost of an hour.
- */
+/** The fold of conditions: what the best option rests on, the facts of an import, and the assumed times behind each "~". */
 import { useState } from 'react';
-import { importedCostsText, type CostedFile } from '../../../simulation/domain/import/imported-costs.ts';
-import { FIGURE_NAMES } from '../../../simulation/domain/business-figures/figures.ts';
 import type { FigureName } from '../../../simulation/domain/business-figures/money.ts';
-import { assumedIn, conditionsOf } from '../model/assumed.ts';
-import type { Recommendation } from '../model/recommend.ts';
 import type { Fact } from '../../inventory-facts/model/fact.ts';
 import { formatQuantity } from '../../../lib/format/format.ts';
 import { AnswerForm } from '../../inventory-facts/views/answer-form.tsx';
-import type { ComparedDesigns } from './compared.ts';
-import { FigureInputs } from './figure-inputs.tsx';
+import { FigureInputs } from '../../bill/views/figure-inputs.tsx';
 import type { Asking } from './use-asking.ts';
-import { SupportEnd } from '../../components/plan-page/support-end.tsx';
+import { type OptionComparison, bestIn, conditionsFor } from '../model/comparison.ts';
+import type { OptionsRun } from './use-options.ts';
+import { useAnswer } from '../../../console/api-hooks/use-current.ts';
 
-const COMPANY: FigureName[] = ['employees', 'hourOfWork', 'dependencePercent', 'salesPerDay'];
+const TIMES: FigureName[] = [
+  'serverStopsMinutes',
+  'arrayFailsMinutes',
+  'standbyMinutes',
+  'siteDecisionMinutes',
+  'arrayReplaceHours',
+  'siteDestroyedMinutes',
+  'firstRestoreHours',
+  'containHours',
+];
 
-/**
- * Returns the assumed times that get a field. A field stays once shown, because editing its time empties the cells
- * until they are simulated again.
- */
-const useAssumedTimes = ({ all }: Recommendation): FigureName[] => {
-  const [shown, setShown] = useState<FigureName[]>([]);
-  const used = assumedIn(all);
-  const names = FIGURE_NAMES.filter((name) => shown.includes(name) || used.includes(name));
-  if (names.length > shown.length) setShown(names);
-  return names;
+export const conditionsTitle = (comparison: OptionComparison | null): string => {
+  const best = comparison && bestIn(comparison);
+  const count = comparison && best ? conditionsFor(best, comparison).length : 0;
+  return count > 0 ? formatQuantity(count, 'condition') : 'Conditions';
 };
-
-export const conditionsTitle = ({ inquiry }: Recommendation): string =>
-  inquiry?.conditions.length ? formatQuantity(inquiry.conditions.length, 'condition') : 'Conditions';
 
 type AnsweringProps = Pick<Asking, 'disabled' | 'answer'>;
 
 /** The last list stays while a new one is calculated, so that what was typed into it is not lost. */
-function Facts({ inquiry, disabled, answer }: AnsweringProps & Pick<Recommendation, 'inquiry'>) {
+function Facts({ inquiry, disabled, answer }: AnsweringProps & Pick<OptionComparison, 'inquiry'>) {
   const [known, setKnown] = useState(inquiry);
   if (inquiry && inquiry !== known) setKnown(inquiry);
   if (!known) return null;
@@ -45,34 +39,29 @@ function Facts({ inquiry, disabled, answer }: AnsweringProps & Pick<Recommendati
   const counts = ({ key, origin }: Fact) =>
     origin === 'answered' || [...conditions, ...questions].some(({ fact }) => fact.key === key);
   const facts = known.facts.map((it) => (it.origin === 'read' ? it : { ...it, isDetail: !counts(it) }));
+  return <AnswerForm facts={facts} disabled={disabled} onAnswers={answer} />;
+}
+
+export function Conditions({ run: { comparison }, ...asking }: AnsweringProps & { run: OptionsRun }) {
+  const [money, best] = [useAnswer('money').data, comparison && bestIn(comparison)];
+  const conditions = comparison && best ? conditionsFor(best, comparison) : [];
   return (
     <>
       {conditions.length > 0 && (
-        <p>
-          <b>Printed above the signature:</b> {conditions.map(({ text }) => text).join(' ')}
-        </p>
+        <>
+          <h4>“{best!.name}” holds if</h4>
+          <ul className="cost-reasons">
+            {conditions.map((text) => (
+              <li key={text}>{text}</li>
+            ))}
+          </ul>
+        </>
       )}
-      <AnswerForm facts={facts} disabled={disabled} onAnswers={answer} />
-    </>
-  );
-}
-
-export function Conditions({ run, ...asking }: AnsweringProps & { run: ComparedDesigns }) {
-  const { decision, money, job, targetsAssumed } = run;
-  // The caveats of an import name the end of support that its files show.
-  const isImported = (job.saved.datacenter as CostedFile).assumptions !== undefined;
-  const sentences = [
-    importedCostsText(job.saved.datacenter as CostedFile),
-    'A cell shows the virtual machine that is down longest, in the worst single failure of its row.',
-    ...conditionsOf(decision, targetsAssumed),
-  ];
-  return (
-    <>
-      <Facts inquiry={decision.inquiry} {...asking} />
-      <FigureInputs title="Assumed times" names={useAssumedTimes(decision)} money={money} />
-      <FigureInputs title="The company, for the cost of an hour" names={COMPANY} money={money} />
-      <ul className="cost-reasons">{sentences.map((text) => text && <li key={text}>{text}</li>)}</ul>
-      {!isImported && <SupportEnd />}
+      {comparison?.leftOut.map((reason) => (
+        <p key={reason}>A design is left out. {reason}</p>
+      ))}
+      <Facts inquiry={comparison?.inquiry} {...asking} />
+      {money && <FigureInputs title="Assumed times" names={TIMES} money={money} />}
     </>
   );
 }

@@ -5,7 +5,7 @@ import { useAnswering } from '../../inventory-facts/views/use-answering.ts';
 import { useNotify } from '../../../console/ui/layout/notices.tsx';
 import { AnswerForm } from '../../inventory-facts/views/answer-form.tsx';
 import { fetchJob } from '../../risks/views/fetch-job.ts';
-import type { AnsweringTools } from './use-inquiry.ts';
+import type { AnsweringTools } from './use-options.ts';
 
 export function ImportAnswers({ findQuestions, giveAnswers }: AnsweringTools) {
   const { apiFetch, view, scope } = useClient();
@@ -16,7 +16,7 @@ export function ImportAnswers({ findQuestions, giveAnswers }: AnsweringTools) {
       findQuestions(
         {
           job: await fetchJob({ apiFetch, view }, signal),
-          requirements: { targets: null, alreadyOwned: true },
+          onlyFacts: true,
         },
         { signal, onProgress: () => {} },
       ),

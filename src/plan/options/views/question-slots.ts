@@ -1,4 +1,4 @@
-/** The three places for Cost's questions. A question keeps its place, so that none moves under the pointer. */
+/** The three places for questions. A question keeps its place, so that none moves under the pointer. */
 import type { Answer, Answers } from '../../inventory-facts/model/fact.ts';
 import type { CostQuestion, Inquiry } from '../model/questions/inquiry.ts';
 

@@ -1,19 +1,13 @@
-/** Cost's questions, with the real designs of an import. The search for questions has its own tests. */
+/** The questions of Options, with the real designs of an import. The search for questions has its own tests. */
 import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
-import { playDesigns } from '../worker/client.ts';
-import { savedOf } from '../../risks/worker/job.ts';
-import type { ApiFetch } from '../../../api/client/call.ts';
-import { ClientProvider } from '../../../console/api-hooks/client.tsx';
 import type { GiveAnswers } from '../../inventory-facts/views/use-answering.ts';
 import { PRESETS } from '../../../simulation/domain/targets/targets.ts';
 import { renewalFact, type Fact, type OptionFact } from '../../inventory-facts/model/fact.ts';
 import type { CostQuestion, FindQuestions, Inquiry } from '../model/questions/inquiry.ts';
 import { datacenter } from '../../../simulation/engine/testing/datacenters.ts';
-import { LIVE } from '../../../simulation/protocol/frames.ts';
-import { openConsole } from '../../../console/features/faults/testing/console.tsx';
-import { CostView } from './cost-view.tsx';
 import { slotsAfter } from './question-slots.ts';
+import { openOptions } from './testing/opened.tsx';
 
 afterEach(cleanup);
 
@@ -51,7 +45,7 @@ const QUOTE: CostQuestion = {
 
 const inquiryOf = (questions: CostQuestion[], facts: Fact[] = []): Inquiry => ({
   questions,
-  ranges: { yours: { low: 1_000, high: 1_500 } },
+  ranges: { today: { low: 1_000, high: 1_500 } },
   conditions: [{ fact: questionAbout('fans'), text: 'There are two fans.' }],
   facts: [questionAbout('fans'), ...facts],
 });
@@ -63,17 +57,6 @@ const opened = async (first: Inquiry, giveAnswers: GiveAnswers) => {
     evidence: [],
     targets: PRESETS.basic.targets,
   };
-  const console = openConsole(scenario);
-  const { world } = console.engine;
-  const order = vi.spyOn(console.engine, 'order');
-  const saved = () =>
-    savedOf(
-      scenario,
-      world,
-      order.mock.calls.map(([name, args]) => ({ at: 0, name, args })),
-    );
-  const apiFetch: ApiFetch = async (path, init) =>
-    path.includes('state=with') ? Response.json(saved()) : console.apiFetch(path, init);
   let search = Promise.withResolvers<Inquiry>();
   const find: FindQuestions = (_, watch) => (watch!.onProgress!(0.25), search.promise);
   /** Ends the search in progress. */
@@ -84,25 +67,7 @@ const opened = async (first: Inquiry, giveAnswers: GiveAnswers) => {
     act(() => resolve(inquiry));
     await waitFor(() => expect(screen.queryByRole('progressbar')).toBeNull());
   };
-  const nothing = () => null;
-  const unused = {
-    years: null,
-    drawFailure: nothing,
-    goTo: nothing,
-    onReport: nothing,
-    onImportAgain: nothing,
-    onPresent: nothing,
-  };
-  console.render(
-    <ClientProvider client={{ apiFetch, view: LIVE, run: 1 }}>
-      <CostView
-        {...{ ...unused, playDesigns, giveAnswers }}
-        findQuestions={find}
-        playAverages={() => Promise.resolve({ plan: null, amounts: [] })}
-        openDesign={() => Promise.resolve()}
-      />
-    </ClientProvider>,
-  );
+  const { world } = openOptions(scenario, { findQuestions: find, giveAnswers });
   await found(first);
   return { world, found };
 };
@@ -113,12 +78,11 @@ it('given four questions, then three are asked with their effects, each design h
   const give = vi.fn<GiveAnswers>().mockRejectedValue(new Error('The disk is full.'));
   await opened(inquiryOf(['paths', 'switches', 'sites', 'racks'].map(yesOrNo)), give);
   expect(within(screen.getByRole('region', { name: 'Questions' })).getAllByRole('group')).toHaveLength(3);
-  const price = document.querySelector('[data-best] .design-price b')!.textContent;
+  const price = document.querySelector('[data-best] .option-total')!.textContent;
   expect(price).toMatch(/^\$[\d,]+$/);
   expect(screen.getByRole('heading', { name: /^So far, / }).textContent).toContain(
-    `: ${price} for three years.`,
+    `${price} over three years.`,
   );
-  expect(screen.queryByText(/^(Recommended|Use this design)$/)).toBeNull();
   const no = question(/switches/).getByRole('button', { name: 'No adds $500' });
   fireEvent.click(no);
   expect(no.getAttribute('aria-pressed')).toBe('true');
@@ -144,7 +108,7 @@ it('given a figure, then a bad one changes nothing, and the last answer brings o
   expect(screen.queryByRole('region', { name: 'Questions' })).toBeNull();
   screen.getByText('Recommended');
 
-  fireEvent.click(screen.getByRole('button', { name: '1 condition' }));
+  fireEvent.click(screen.getByRole('button', { name: /^\d+ conditions?$/ }));
   await screen.findByText('There are two fans.');
   fireEvent.change(screen.getByLabelText('fans'), { target: { value: 'one' } });
   expect(give).not.toHaveBeenCalled();

@@ -116,7 +116,7 @@ function Slot({ asking, place }: { asking: Asking; place: number }) {
   }, [key]);
   const props = {
     given,
-    showsEffects: given === undefined && asking.run.decision?.inquiry !== undefined,
+    showsEffects: given === undefined && asking.hasEffects,
     disabled: asking.disabled,
     onAnswer: (value: Answer) => {
       isAnsweredHere.current = true;

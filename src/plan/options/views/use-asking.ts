@@ -1,21 +1,18 @@
 /**
- * The state of Cost's questions. An answer opens a changed datacenter, which mounts the view anew, so the questions and
- * the table are handed over, and stay in sight until the new ones are calculated.
+ * The state of the questions. An answer opens a changed datacenter, which mounts the view anew, so the questions are
+ * handed over, and stay in sight until the new ones are found.
  */
 import { useEffect, useState } from 'react';
 import { useRunAction } from '../../../console/api-hooks/run-action.tsx';
-import type { Designs } from './use-designs.ts';
 import { useAnswering, type GiveAnswers } from '../../inventory-facts/views/use-answering.ts';
 import { RENEWAL, type Answers } from '../../inventory-facts/model/fact.ts';
 import type { Inquiry } from '../model/questions/inquiry.ts';
 import { useDatacenter } from '../../../console/store/hooks.tsx';
 import { useNotify } from '../../../console/ui/layout/notices.tsx';
-import { isCompared, type ComparedDesigns } from './compared.ts';
 import { slotsAfter, withGiven, type QuestionSlot } from './question-slots.ts';
 
 /** `to`: the run of the changed datacenter, once that is known. It can open before the answer returns. */
 type Handover = {
-  run: ComparedDesigns;
   slots: QuestionSlot[];
   answeredSlot?: number | undefined;
   drafts: Map<string, string>;
@@ -24,24 +21,7 @@ type Handover = {
 
 let handover: Handover | undefined;
 
-/** The table from before an answer recommends nothing. */
-const outdated = ({ decision, ...run }: ComparedDesigns): ComparedDesigns => ({
-  ...run,
-  isBusy: true,
-  isCurrent: false,
-  decision: {
-    ...decision,
-    recommended: null,
-    closest: null,
-    attainable: null,
-    isComplete: false,
-    isListed: false,
-    played: 0,
-    inquiry: undefined,
-  },
-});
-
-export const useAsking = (designs: Designs, giveAnswers: GiveAnswers) => {
+export const useAsking = (inquiry: Inquiry | undefined, giveAnswers: GiveAnswers) => {
   const open = useDatacenter(({ datacenter }) => datacenter?.run);
   const [before] = useState(() => ((handover?.to ?? open) === open ? handover : undefined));
   useEffect(() => void (handover = undefined), []);
@@ -50,9 +30,7 @@ export const useAsking = (designs: Designs, giveAnswers: GiveAnswers) => {
     slots: before?.slots ?? [],
   });
   const [drafts] = useState(() => before?.drafts ?? new Map<string, string>());
-  const inquiry = designs.decision?.inquiry;
   if (inquiry && inquiry !== of) setSlots({ slots: slotsAfter(slots, inquiry), of: inquiry });
-  const run = before && !isCompared(designs) && !designs.error ? before.run : designs;
 
   const answer = async ({ [RENEWAL]: renewal, ...answers }: Answers, answeredSlot?: number) => {
     const answered = withGiven(slots, { [RENEWAL]: renewal, ...answers });
@@ -60,8 +38,8 @@ export const useAsking = (designs: Designs, giveAnswers: GiveAnswers) => {
     show(answered);
     if (renewal !== undefined && !(await runAction('configureMoney', { renewalQuote: Number(renewal) })))
       return show(slots);
-    if (Object.keys(answers).length === 0 || !isCompared(run)) return;
-    const next: Handover = { run: outdated(run), slots: answered, answeredSlot, drafts };
+    if (Object.keys(answers).length === 0) return;
+    const next: Handover = { slots: answered, answeredSlot, drafts };
     handover = next;
     next.to = await answering.give(answers);
     if (next.to !== undefined) return;
@@ -70,8 +48,8 @@ export const useAsking = (designs: Designs, giveAnswers: GiveAnswers) => {
   };
 
   return {
-    /** The designs to show. */
-    run,
+    /** False while the effects of the answers are being tried again. */
+    hasEffects: inquiry !== undefined,
     slots,
     /** The figures that are typed but not yet used, by the key of their fact. They outlast the view and their place. */
     drafts,

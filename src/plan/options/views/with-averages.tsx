@@ -16,7 +16,6 @@ import type {
   PlanProgress,
   PlanWatch,
 } from '../../../simulation/domain/business-figures/planning.ts';
-import type { DesignSource } from '../model/table.ts';
 import { MINUTE } from '../../../simulation/domain/units.ts';
 import type { RisksJob } from '../../risks/model/analysis.ts';
 import { Audience } from '../../../lib/browser/audience.ts';
@@ -24,35 +23,29 @@ import { useDatacenter } from '../../../console/store/hooks.tsx';
 import { Button } from '../../../console/ui/controls/button.tsx';
 import { ProgressBar } from '../../../console/ui/controls/progress-bar.tsx';
 import { fetchJob } from '../../risks/views/fetch-job.ts';
+import type { AveragedDesign } from '../model/option.ts';
 
-/**
- * Calculates the averages of the design `source` for the datacenter in `job`, or of that datacenter itself if `source`
- * is undefined.
- */
-export type PlayAverages = (
-  job: RisksJob,
-  source: DesignSource | undefined,
-  watch: PlanWatch,
-) => Promise<CostAnswer>;
+export type PlayAverages = (job: RisksJob, watch: PlanWatch) => Promise<CostAnswer>;
 
 type WithAveragesProps = {
   play: PlayAverages;
-  source?: DesignSource | undefined;
+  /** Default: the open datacenter. */
+  other?: AveragedDesign;
   children: (plan: CostPlan & PlanText) => ReactNode;
 };
 
 const audience = new Audience();
 
-function AveragesQuery({ play, source, design, children }: WithAveragesProps & { design: string }) {
+function AveragesQuery({ play, other, design, children }: WithAveragesProps & { design: string }) {
   const { apiFetch, view, scope } = useClient();
   const [progress, setProgress] = useState<PlanProgress>();
   const onProgress = (next: PlanProgress) => setProgress((last) => ({ ...last, ...next }));
   useEffect(() => audience.join(), []);
   const { whenSeen } = audience;
   const { data, error, refetch } = useQuery({
-    queryKey: [scope, 'costPlan', design, source],
+    queryKey: [scope, 'costPlan', design, other?.name],
     queryFn: async ({ signal }) =>
-      play(await fetchJob({ apiFetch, view }, signal), source, {
+      play(other?.job ?? (await fetchJob({ apiFetch, view }, signal)), {
         onProgress,
         signal,
         whenSeen,

@@ -4,7 +4,7 @@ import type { Scenario, ScenarioServer, ScenarioVm } from '../../../simulation/d
 import { businessFor } from '../../../simulation/domain/setup/business-for.ts';
 import { storesFor } from '../../../simulation/domain/setup/stores-for.ts';
 import { HOUR } from '../../../simulation/domain/units.ts';
-import type { WorkloadVm } from './machines.ts';
+import type { WorkloadVm } from '../../bill/worker/machines.ts';
 
 /** Returns the servers that a design in one site keeps. Physical ones elsewhere are left out, unless none would remain. */
 export const serversNear = <S extends { vm: unknown; site?: string | null }>(

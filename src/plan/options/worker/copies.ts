@@ -5,19 +5,20 @@ import { THIRD_PLACE_SHARE, DEFAULT_SITE } from '../../../simulation/domain/site
 import { can } from '../../../simulation/domain/versions/versions.ts';
 import { addReplicaHost, addScenarioSite } from '../../../simulation/what-if/changes/replicas.ts';
 import { addBareHosts, type DatacenterDraft, freeComputerName } from './hardware.ts';
-import { type SizedHostGroup, spaceMB } from './sizing.ts';
+import { type SizedHostGroup } from './sizing.ts';
 import { ADDED_CONTROLLERS } from '../../../simulation/engine/build/servers.ts';
+import { spaceMB } from '../../bill/worker/machines.ts';
 
 export const addSecondSite = ({ file, names }: DatacenterDraft): string => {
   const [first, site = DEFAULT_SITE.name] = names.sites;
   return addScenarioSite(file, file.hosts, { first, site, directory: ADDED_CONTROLLERS.secondSite });
 };
 
-/** Without a `site`, the hosts stand beside the others. */
+/** `name` is that of the first host. */
 export const addReplicaHosts = (
   draft: DatacenterDraft,
   groups: readonly SizedHostGroup[],
-  site?: string,
+  { site, name }: { site: string | undefined; name: string },
 ): void => {
   const { file, array } = draft;
   const byName = new Map(file.vms.map((vm) => [vm.name, vm]));
@@ -25,11 +26,7 @@ export const addReplicaHosts = (
   const unfit = new Set(file.guestClusters?.flatMap(({ members, lun }) => (lun ? members : [])));
   for (const group of groups) {
     const hosts = group.hosts.map((own) => own.filter(({ settings }) => !unfit.has(settings.name)));
-    for (const { host, machines } of addBareHosts(
-      draft,
-      { ...group, hosts },
-      site ? 'HVREPLICA01' : 'HVSTANDBY01',
-    )) {
+    for (const { host, machines } of addBareHosts(draft, { ...group, hosts }, name)) {
       const workloads = new Map(machines.map((it) => [byName.get(it.settings.name)!, it]));
       const spaceOf = (vms: readonly ScenarioVm[]) => spaceMB(vms.map((vm) => workloads.get(vm)!));
       addReplicaHost(file, Object.assign(host, { site }), [...workloads.keys()], { array, spaceOf });

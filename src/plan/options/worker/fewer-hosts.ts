@@ -9,9 +9,10 @@ import type { ImportFindings } from '../../risks/model/analysis.ts';
 import { sum } from '../../../lib/format/numbers.ts';
 import type { Testbed } from '../../risks/worker/testbed.ts';
 import { isInService, oneNodeLess } from '../../../simulation/what-if/changes/one-node-less.ts';
-import { type WorkloadVm, machinesIn } from './machines.ts';
+import { type WorkloadVm, spaceMB } from '../../bill/worker/machines.ts';
 import { exceededIn, usageOf } from './limits.ts';
-import { spaceMB } from './sizing.ts';
+import { grownMachinesIn } from './growth.ts';
+import { vsanHostMB } from '../../bill/worker/vsan-drives.ts';
 
 /**
  * Import findings that rule out shrinking a cluster: it is unknown what removing a host loses, or what the others would
@@ -40,13 +41,6 @@ const isSized = ({ name }: ScenarioCluster, imported: ImportFindings | undefined
  * or more nodes keeps.
  */
 const rawMB = (machines: Parameters<typeof spaceMB>[0]): number => 3 * spaceMB(machines);
-
-/** Returns the raw vSAN capacity per host, if the export has it. */
-export const vsanHostMB = (
-  name: string | undefined,
-  imported: ImportFindings | undefined,
-): number | undefined =>
-  imported?.assumptions.find(({ topic, cluster }) => topic === 'vsan' && cluster === name)?.hasMB;
 
 type Need = {
   machines: readonly WorkloadVm[];
@@ -120,7 +114,7 @@ export const fewerHosts = (
   { world, imported }: Pick<Testbed, 'world' | 'imported'>,
   { spares, minGB }: { spares: 0 | 1; minGB?: ReadonlyMap<string, number> },
 ): Change[] => {
-  const all = machinesIn(world, imported).flat();
+  const all = grownMachinesIn(world, imported).flat();
   const running = all.filter(({ ramMB }) => ramMB > 0);
   return file.clusters.flatMap((cluster) => {
     const isNode = (host?: string) =>

@@ -5,26 +5,28 @@
 
 import type { Change } from '../../../simulation/domain/replay/changes.ts';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
-import { type FailureOutcome, targetRowOf } from '../model/table.ts';
-import { staysDown } from '../../risks/model/analysis.ts';
 import type { FixCandidate, Fix } from '../../../simulation/domain/replay/applied-change.ts';
-import { waitsForRepair } from '../model/remaining.ts';
 import { named } from '../../../simulation/engine/checks/names.ts';
 import { MEMORY_SHARES, unplacedMachinesIn, settingsFor } from '../../risks/worker/candidates.ts';
 import { revised } from '../../risks/worker/fixes.ts';
 import { findRemedy } from '../../risks/worker/remedy.ts';
-import type { Testbed } from '../../risks/worker/testbed.ts';
 import { Variants } from '../../risks/worker/variants.ts';
 import { applyChange } from '../../../simulation/what-if/changes/apply.ts';
 import type { OpenedDatacenter } from '../../risks/worker/setup.ts';
 import { fewerHosts } from './fewer-hosts.ts';
 import { withOrderedMemory, memoryToShrink, withMemory } from './ordered-memory.ts';
-import { playing } from './outcomes.ts';
-import { can } from '../../../simulation/domain/versions/versions.ts';
-import { versionIn } from '../../../simulation/engine/business/figures/figures.ts';
-import { singleLinksIn } from '../../risks/worker/imported.ts';
+import { singleLinksIn, withCauses } from '../../risks/worker/imported.ts';
+import type { FailureCase } from '../../risks/model/analysis.ts';
+import type { Play, DownReason } from '../../../simulation/domain/failures/outcome.ts';
+import { moreNodes } from '../../risks/model/risk-text.ts';
+import { type Work, PlayCache } from './play-cache.ts';
+import type { FailureKind } from '../../../simulation/domain/failures/strike.ts';
+import { singleCases } from '../../risks/worker/single-cases.ts';
+import { caseOf } from '../../risks/worker/case-of.ts';
+import { isOnVmware } from '../../../simulation/replay/setup/platform.ts';
+import { Testbed } from '../../risks/worker/testbed.ts';
 
-/** Merges candidates, keeping each change's highest count. A replica site copies the hosts, so it comes last. */
+/** Merges candidates, keeping each change's highest count. */
 const joined = (fixCandidates: readonly FixCandidate[]): FixCandidate => {
   const union = <T>(lists: readonly (readonly T[])[]): T[] => {
     const longestByKey = new Map<string, T[]>();
@@ -32,7 +34,6 @@ const joined = (fixCandidates: readonly FixCandidate[]): FixCandidate => {
       if (alike.length > (longestByKey.get(key)?.length ?? 0)) longestByKey.set(key, alike);
     return [...longestByKey.values()].flat();
   };
-  const replicaSiteLast = ({ kind }: Change) => Number(kind === 'replicaSite');
   const all = union(fixCandidates.map((it) => it.fixes ?? []));
   const isOutgrown = (fix: Fix) =>
     fix.kind === 'memory' &&
@@ -40,49 +41,43 @@ const joined = (fixCandidates: readonly FixCandidate[]): FixCandidate => {
   const fixes = all.filter((it) => !isOutgrown(it));
   return {
     repairs: fixCandidates.some(({ repairs }) => repairs),
-    changes: union(fixCandidates.map(({ changes }) => changes)).toSorted(
-      (a, b) => replicaSiteLast(a) - replicaSiteLast(b),
-    ),
+    changes: union(fixCandidates.map(({ changes }) => changes)),
     ...(fixes.length > 0 && { fixes }),
   };
 };
 
+/** A case of All failures, with what the one outcome function found in it. */
+type PlayedCase = { one: FailureCase; play: Play; reasons: DownReason[] };
+
 /** Returns a fix that adds as many nodes as a processor overload needs. */
-const nodesFor = ({ world }: Testbed, { overload, shown }: FailureOutcome): FixCandidate | [] => {
-  const cluster = overload && named(world, 'clusters', shown!.failure.cluster ?? '');
-  if (!cluster) return [];
-  const length = Math.ceil((overload.share - 1) * (cluster.nodes.length - 1));
-  return {
-    repairs: false,
-    changes: Array.from({ length }, () => ({ kind: 'oneMoreNode', name: cluster.name })),
-  };
+const nodesFor = ({ world }: Testbed, { one, play }: PlayedCase): FixCandidate | [] => {
+  const overload = play.services.find((it) => it.overload)?.overload;
+  const cluster = overload && named(world, 'clusters', one.cluster ?? '');
+  return cluster
+    ? {
+        repairs: false,
+        changes: moreNodes(cluster.name, Math.ceil((overload.share - 1) * (cluster.nodes.length - 1))),
+      }
+    : [];
 };
 
 function* remediesFor(
-  outcomes: readonly FailureOutcome[],
+  all: readonly PlayedCase[],
   testbed: Testbed,
   variants: Variants,
-): Generator<void, FixCandidate[]> {
-  const failed = outcomes
-    .flatMap(({ shown }) => shown ?? [])
-    .filter(
-      ({ failure, cell }) =>
-        [...cell.machines, ...cell.applications].some(staysDown) ||
-        (failure.kind === 'host' && unplacedMachinesIn(testbed.imported?.evidence ?? [], failure).length > 0),
-    );
-  const alike = Map.groupBy(
-    failed,
-    ({
-      failure: {
-        kind,
-        cluster,
-        faults: [{ network, array }],
-      },
-    }) => [kind, cluster, network, array].join(),
+): Work<FixCandidate[]> {
+  const failed = all.filter(
+    ({ one, play, reasons }) =>
+      reasons.length > 0 ||
+      play.services.some(({ waitsFor }) => waitsFor === 'hardware') ||
+      (one.kind === 'host' && unplacedMachinesIn(testbed.imported?.evidence ?? [], one).length > 0),
   );
-  const found = outcomes.flatMap((one) => nodesFor(testbed, one));
+  const alike = Map.groupBy(failed, ({ one: { kind, cluster, faults } }) =>
+    [kind, cluster, faults[0].network, faults[0].array].join(),
+  );
+  const found = all.flatMap((it) => nodesFor(testbed, it));
   for (const own of alike.values()) {
-    const { network } = own[0].failure.faults[0];
+    const { network } = own[0].one.faults[0];
     // A second switch brings a second adapter with it.
     if (
       found.some(({ changes }) =>
@@ -90,15 +85,17 @@ function* remediesFor(
       )
     )
       continue;
-    const goals = own.map(({ failure }) => ({ one: failure, excused: [] }));
+    const goals = own.map(({ one }) => ({ one, excused: [] }));
+    const reasons = own.flatMap((it) => it.reasons);
     const fixCandidate = findRemedy(
       goals,
-      own.flatMap(({ cell }) => cell.reasons),
+      reasons.length > 0 ? reasons : testbed.judge(own[0].one).reasons,
       testbed,
       variants,
     ).found;
-    // Skip a Windows upgrade: another version has another price list, so its price could not be compared.
-    if (fixCandidate?.changes.every(({ kind }) => kind !== 'newestVersion')) found.push(fixCandidate);
+    // Another version of Windows has another price list, and every design is tried with copies anyway.
+    if (fixCandidate?.changes.every(({ kind }) => kind !== 'newestVersion' && kind !== 'replicaSite'))
+      found.push(fixCandidate);
     yield;
   }
   return found;
@@ -148,49 +145,39 @@ const onFewerHosts = (
   return [shrunk(fixCandidate), ...(sizes?.size ? [shrunk(withMemory(fixCandidate, sizes), sizes)] : [])];
 };
 
-/**
- * Returns the candidate with its replica site added before nodes are removed, so that the site gets new hosts instead
- * of those nodes. New hosts can be fewer or need fewer licenses. False if the candidate does not do both.
- */
-export const withNewReplicaHosts = (fixCandidate: FixCandidate): FixCandidate | false => {
-  const leaves = ({ kind }: Change) => kind === 'oneNodeLess';
-  return (
-    fixCandidate.changes.some(leaves) &&
-    fixCandidate.changes.at(-1)!.kind === 'replicaSite' && {
-      ...fixCandidate,
-      changes: fixCandidate.changes.toSorted((a, b) => +leaves(a) - +leaves(b)),
-    }
-  );
-};
-
-/**
- * Variants that apply `settings` before each candidate. With `repairs`, what the file has broken is repaired too, so
- * that it cannot make a fix fail. Cost judges the repaired datacenter anyway, so no fix names the repair.
- */
+/** Variants that apply `settings` before each candidate. */
 class VariantsAfter extends Variants {
   settings = fixCandidateOf();
-  repairs = false;
 
   override asTested(fixCandidate: FixCandidate): FixCandidate {
     return fixCandidate;
   }
 
   override testbedWith(fixCandidate: FixCandidate) {
-    const both = joined([this.settings, fixCandidate]);
-    return super.testbedWith({ ...both, repairs: both.repairs || this.repairs });
+    return super.testbedWith(joined([this.settings, fixCandidate]));
   }
 }
 
-/** `each`: the outcomes of all cases. */
-type Played = { each: readonly FailureOutcome[]; testbed: Testbed };
+function* casesIn(testbed: Testbed, failure: FailureKind, cache: PlayCache): Work<PlayedCase[]> {
+  const [{ cases }, evidence] = [singleCases(testbed.world), testbed.imported?.evidence ?? []];
+  return (yield* cache.simulated(testbed.origins as Scenario, failure)).flatMap((play) => {
+    const one = caseOf(cases, play.strike);
+    return one ? { one, play, reasons: withCauses(play.reasons, evidence, one) } : [];
+  });
+}
 
 /**
- * Collects the helpful settings in `variants.settings`, and returns the outcomes with them. Repeats, because one
+ * Collects the helpful settings in `variants.settings`, and returns the datacenter with them. Repeats, because one
  * setting can reveal the need for another, as when a newly clustered machine cannot migrate.
  */
-function* withSettings({ each, testbed }: Played, variants: VariantsAfter): Generator<void, Played> {
-  const { world, imported = {} } = testbed;
-  const asked = each.flatMap(({ shown }) => (shown ? settingsFor(world, shown, imported) : []));
+function* withSettings(testbed: Testbed, variants: VariantsAfter, cache: PlayCache): Work<Testbed> {
+  const played = [
+    ...(yield* casesIn(testbed, 'host', cache)),
+    ...(yield* casesIn(testbed, 'patching', cache)),
+  ];
+  const asked = played.flatMap(({ one, reasons }) =>
+    settingsFor(testbed.world, one, reasons, testbed.imported ?? {}),
+  );
   const before = variants.settings;
   for (const changes of new Map(asked.map((it) => [JSON.stringify(it), it])).values()) {
     const more = joined([variants.settings, fixCandidateOf(...changes)]);
@@ -198,41 +185,31 @@ function* withSettings({ each, testbed }: Played, variants: VariantsAfter): Gene
   }
   const next =
     variants.settings.changes.length > before.changes.length && variants.testbedWith(fixCandidateOf());
-  if (!next || 'reason' in next) return { each, testbed };
-  const after = each.filter(({ kind }) => kind !== 'host' && kind !== 'patching');
-  for (const kind of ['host', 'patching'] as const)
-    after.push(...(yield* playing(next.origins as Scenario, kind)).each);
-  return yield* withSettings({ each: after, testbed: next }, variants);
+  return !next || 'reason' in next ? testbed : yield* withSettings(next, variants, cache);
 }
 
-/** Returns all fix candidates. The first has no changes. */
+/** Returns all fix candidates of the setup `file`, without further copies. The first has no changes. */
 export function* fixCandidatesFor(
-  played: Played,
-  { opened, setup: file }: { opened: OpenedDatacenter; setup: Scenario },
-  repairs: boolean,
-): Generator<void, FixCandidate[]> {
-  const variants = Object.assign(new VariantsAfter(opened, file), { repairs });
-  const { each, testbed } = yield* withSettings(played, variants);
-  const ofHosts = each.filter(({ kind }) => targetRowOf(kind) === 'host');
-  const ofParts = each.filter(({ kind, shown }) => kind === 'storage' && shown?.failure.kind !== 'array');
-  const ofSites = each.filter((outcome) => outcome.kind === 'site' && waitsForRepair(outcome));
-  const isOneSite = Object.keys(testbed.world.sites).length < 2;
-  const replicaSites = can(versionIn(testbed.world), 'replica')
-    ? [fixCandidateOf({ kind: 'replicaSite' })]
-    : [];
-  const forHosts = (yield* remediesFor(ofHosts, testbed, variants)).map((fixCandidate) =>
-    testbed.imported ? withOrderedMemory(fixCandidate, file) : fixCandidate,
+  opened: OpenedDatacenter,
+  file: Scenario,
+  cache: PlayCache,
+): Work<FixCandidate[]> {
+  const variants = new VariantsAfter(opened, file);
+  const testbed = yield* withSettings(new Testbed(opened.world, { origins: file }), variants, cache);
+  const ofParts = (yield* casesIn(testbed, 'storage', cache)).filter(({ one }) => one.kind !== 'array');
+  const isOneSite = new Set(file.hosts.map(({ site }) => site)).size < 2;
+  const forHosts = (yield* remediesFor(yield* casesIn(testbed, 'host', cache), testbed, variants)).map((it) =>
+    withOrderedMemory(it, file),
   );
   const others = [
     yield* remediesFor(ofParts, testbed, variants),
-    isOneSite ? replicaSites : yield* remediesFor(ofSites, testbed, variants),
+    isOneSite ? [] : yield* remediesFor(yield* casesIn(testbed, 'site', cache), testbed, variants),
     ...FRESHER.map((kind) => ('reason' in applyChange(file, { kind }) ? [] : [fixCandidateOf({ kind })])),
   ];
   const links = singleLinksIn(testbed.imported).map((evidence): Fix => ({ kind: 'mend', evidence }));
   if (links.length > 0) forHosts.push({ ...fixCandidateOf(), fixes: links });
   // Failures are played on Hyper-V. VMware overcommits, so it may need the other fixes without the added capacity.
-  const runsVmware = testbed.imported?.evidence.some(({ topic }) => topic === 'vmware');
-  const all = [forHosts, ...(runsVmware ? [forHosts.map(withoutCapacity)] : [])].flatMap((hostFixes) =>
+  const all = [forHosts, ...(isOnVmware(file) ? [forHosts.map(withoutCapacity)] : [])].flatMap((hostFixes) =>
     combined(variants.settings, [hostFixes, ...others]),
   );
   const smaller = (fixCandidates: readonly FixCandidate[], spares: 0 | 1) =>
@@ -247,7 +224,5 @@ export function* fixCandidatesFor(
     ...smaller(all, 1),
     ...smaller(testbed.imported ? [] : bare, 0),
   ];
-  return [
-    ...new Map(fixCandidates.map((fixCandidate) => [JSON.stringify(fixCandidate), fixCandidate])).values(),
-  ];
+  return [...new Map(fixCandidates.map((it) => [JSON.stringify(it), it])).values()];
 }

@@ -20,14 +20,8 @@ import { sumOf } from '../../../lib/format/numbers.ts';
 import { asArray } from '../../../simulation/scenario/pools.ts';
 import { freeName } from '../../../simulation/domain/setup/free-name.ts';
 import type { OwnNames } from './own-names.ts';
-import type { WorkloadVm } from './machines.ts';
-import {
-  drivesFor,
-  type SizedHostGroup,
-  type HardwareMarket,
-  spaceMB,
-  type DesignStorage,
-} from './sizing.ts';
+import { type WorkloadVm, spaceMB } from '../../bill/worker/machines.ts';
+import { drivesFor, type SizedHostGroup, type HardwareMarket, type DesignStorage } from './sizing.ts';
 
 type ArrayKind = Pick<ScenarioArray, 'model' | 'disks' | 'writeMBs' | 'readMBs' | 'iops'>;
 
@@ -39,8 +33,8 @@ export type DatacenterDraft = {
   fabric: FabricKey;
   switches: 1 | 2;
   names: OwnNames;
-  /** Owned hosts, whose names no new one may take. */
-  reserved?: readonly { name: string }[];
+  /** Owned hosts and storage, whose names no new part may take. */
+  reserved?: readonly { name: string }[] | undefined;
   /** The size of owned drives, and how many each node keeps. */
   pool?: { driveGB: number; drives: number };
 };
@@ -138,7 +132,7 @@ const addArray = (
 /** Adds LUNs to the array that all clusters share, creating it if necessary. */
 export const addToArray = (draft: DatacenterDraft, luns: ScenarioLun[]): void => {
   const shared = draft.file.arrays.find((it) => !it.pool && !isLocalDisks(it));
-  if (shared === undefined) return addArray(draft, 'SAN01', luns);
+  if (shared === undefined) return addArray(draft, freeName('SAN01', draft.reserved ?? []), luns);
   shared.luns.push(...luns);
   shared.capacityMB = allocatedMB(shared.luns);
 };
@@ -221,7 +215,7 @@ export const addSizedCluster = (
     const needed = drivesFor(group, draft.pool?.driveGB);
     file.arrays.push(
       asArray(file, {
-        name: freeName('Pool01', file.arrays),
+        name: freeName('Pool01', [...file.arrays, ...(draft.reserved ?? [])]),
         cluster: name,
         ...needed,
         drives: Math.max(needed.drives, draft.pool?.drives ?? 0),

@@ -9,9 +9,10 @@ import type { ClusterOs } from '../../../simulation/domain/versions/cluster-os.t
 import { can } from '../../../simulation/domain/versions/versions.ts';
 import { formatPercent } from '../../../lib/format/format.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
-import type { Testbed } from '../../risks/worker/testbed.ts';
-import { assumes } from './invented.ts';
-import { machinesIn, type WorkloadVm } from './machines.ts';
+import { assumes } from '../../bill/worker/invented.ts';
+import { machinesIn, type WorkloadVm } from '../../bill/worker/machines.ts';
+import type { World } from '../../../simulation/engine/kernel/world.ts';
+import type { Findings } from '../../../simulation/domain/import/findings.ts';
 
 type Size = Pick<ScenarioHost, 'ramMB' | 'logicalCpus' | 'cpu'>;
 export type ClusterLoad = {
@@ -45,41 +46,52 @@ const ROUNDING = 1e-9;
 export const exceededIn = (usage: Usage) =>
   (['load', 'vcpus', 'memory'] as const).filter((part) => usage[part] > LIMITS[part] + ROUNDING);
 
-/** Returns the clusters and what they carry. In an import, loads that were assumed do not count. */
-const loadsIn = ({ world, imported }: Pick<Testbed, 'world' | 'imported'>) => {
+/** Returns the clusters and what they carry, with the loads that `counts`. */
+const loadsIn = (world: World, imported: Findings | undefined, counts: (machine: WorkloadVm) => boolean) => {
   if (assumes(imported, 'missing-machines')) return [];
-  const isKnown = ({ id }: WorkloadVm) =>
-    world.vms[id].load?.processors !== undefined || !assumes(imported, 'load');
   const running = machinesIn(world, imported)
     .flat()
-    .flatMap((it) => (it.ramMB > 0 ? { ...it, processors: isKnown(it) ? it.processors : 0 } : []));
+    .flatMap((it) => (it.ramMB > 0 ? { ...it, processors: counts(it) ? it.processors : 0 } : []));
   return Object.values(world.clusters).flatMap(({ id, name, os, nodes }) => {
     const hosts = nodes.flatMap((node) =>
       world.nodes[node].paused ? [] : world.hosts[world.nodes[node].host],
     );
     const able = hosts.filter(({ power }) => power.kind === 'on');
     const machines = running.filter((it) => world.hosts[world.vms[it.id].lastHost].cluster === id);
-    return able.length > 1 ? { name, os, hosts: able, machines, spares: 1 } : [];
+    return able.length > 1 ? { name, ...usageOf({ os, hosts: able, machines, spares: 1 }) } : [];
   });
 };
 
-/** Describes the first limit that a cluster exceeds. VMware overcommits, so there the memory in use counts. */
-export const exceededLimitIn = (testbed: Pick<Testbed, 'world' | 'imported'>, isOnVmware: boolean) =>
-  loadsIn(testbed)
-    .flatMap((load) => {
-      const used = testbed.imported?.evidence.find(
-        (it) => isOnVmware && it.topic === 'vmware' && it.cluster === load.name,
-      );
-      const usage = usageOf(load);
-      if (used?.neededMB && used.hasMB) usage.memory = Math.min(usage.memory, used.neededMB / used.hasMB);
-      const texts = {
-        load: [`${formatPercent(usage.load)} busy`, formatPercent(LIMITS.load)],
-        vcpus: [`${Math.ceil(10 * usage.vcpus) / 10} virtual processors a thread`, LIMITS.vcpus],
-        memory: [`${formatPercent(usage.memory)} of memory`, formatPercent(LIMITS.memory)],
-      } as const;
-      return exceededIn(usage).map((part) => ({
-        note: texts[part][0],
-        text: `${load.name} at ${texts[part][0]}, above the limit of ${texts[part][1]}`,
-      }));
-    })
-    .at(0);
+/** Names the first limit that a cluster exceeds. In an import, loads that were assumed do not count. On VMware, the memory in use does. */
+export const exceededLimitText = (world: World, imported: Findings | undefined): string | false => {
+  const isKnown = ({ id }: WorkloadVm) =>
+    world.vms[id].load?.processors !== undefined || !assumes(imported, 'load');
+  for (const usage of loadsIn(world, imported, isKnown)) {
+    const used = imported?.evidence.find((it) => it.topic === 'vmware' && it.cluster === usage.name);
+    if (used?.neededMB && used.hasMB) usage.memory = Math.min(usage.memory, used.neededMB / used.hasMB);
+    const texts = {
+      load: `is ${formatPercent(usage.load)} busy`,
+      vcpus: `has ${Math.ceil(10 * usage.vcpus) / 10} virtual processors a thread`,
+      memory: `needs ${formatPercent(usage.memory)} of its memory`,
+    };
+    const part = exceededIn(usage).at(0);
+    if (part) return `The machines grow little: without one host, ${usage.name} ${texts[part]}.`;
+  }
+  return false;
+};
+
+/** No host is bought for an assumed processor load, so this names the load at which one would be needed. */
+export const assumedLoadText = (world: World, imported: Findings | undefined): string | false => {
+  const percent = imported?.assumptions.find(
+    ({ topic, count, answered }) => topic === 'load' && count && !answered,
+  )?.count;
+  const busiest =
+    percent &&
+    loadsIn(world, imported, () => true)
+      .sort((a, b) => b.load - a.load)
+      .at(0);
+  const limit = busiest ? Math.floor(percent / busiest.load) : 100;
+  return busiest && limit < 100
+    ? `The machines of ${busiest.name} keep at most ${limit} % of their virtual processors busy.`
+    : false;
+};

@@ -4,7 +4,6 @@ import { basisOf } from '../../../simulation/domain/business-figures/figures.ts'
 
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import { can, type Capability } from '../../../simulation/domain/versions/versions.ts';
-import type { ImportFindings } from '../../risks/model/analysis.ts';
 import { buildWorld } from '../../../simulation/engine/build.ts';
 import { figuresIn, versionIn } from '../../../simulation/engine/business/figures/figures.ts';
 import { named } from '../../../simulation/engine/checks/names.ts';
@@ -12,7 +11,7 @@ import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { numberOf } from '../../../simulation/engine/kernel/world.ts';
 import { parseScenario } from '../../../simulation/scenario/parse.ts';
 import { toFile } from '../../../simulation/scenario/to-file.ts';
-import { assumes } from './invented.ts';
+import { assumes } from '../../bill/worker/invented.ts';
 import { addReplicaHosts, addSecondSite, stretchClusters } from './copies.ts';
 import {
   addSizedCluster,
@@ -24,13 +23,18 @@ import {
 } from './hardware.ts';
 import { companyIn, untiedIn } from './company.ts';
 import { ownNamesIn } from './own-names.ts';
-import { machinesIn } from './machines.ts';
+import { machinesIn } from '../../bill/worker/machines.ts';
 import {
   type SizedHostGroup,
   type HardwareMarket,
   sizeHostGroups,
   type SizingRequirements,
 } from './sizing.ts';
+import type { Findings } from '../../../simulation/domain/import/findings.ts';
+import { type Places, keptPlacesOf } from './places.ts';
+import { grownMachinesIn, growthScaleIn } from './growth.ts';
+import type { NotApplicable } from '../../../simulation/domain/replay/comparison.ts';
+import { Biller } from '../../bill/worker/biller.ts';
 
 export type DesignRecipe = SizingRequirements & {
   id: string;
@@ -54,14 +58,16 @@ const RECIPES: DesignRecipe[] = [
   { id: 'stretched', storage: 'array', copy: 'stretched', sites: 2 },
 ];
 
-export const recipesFor = (world: World): DesignRecipe[] =>
+/** An owner may have the parts that make a recipe cheap which a buyer would skip. */
+export const recipesFor = (world: World, isForOwner = false): DesignRecipe[] =>
   RECIPES.filter(
     ({ needs = [], unless }) =>
-      !(unless && can(versionIn(world), unless)) && needs.every((it) => can(versionIn(world), it)),
+      !(unless && !isForOwner && can(versionIn(world), unless)) &&
+      needs.every((it) => can(versionIn(world), it)),
   );
 
 /** Returns the recipe of one new cluster for all machines, unless the other recipes already have only one. */
-export const mergingRecipesFor = (world: World, imported: ImportFindings | undefined): DesignRecipe[] =>
+export const mergingRecipesFor = (world: World, imported: Findings | undefined): DesignRecipe[] =>
   machinesIn(world, imported).length > 1
     ? [{ id: 'one-cluster', storage: can(versionIn(world), 'storagePools') ? 'pool' : 'array', merges: true }]
     : [];
@@ -133,18 +139,21 @@ export class BuildCache {
   }
 }
 
+/** `places` replaces the single site of a plain design. `scale`: how much larger than today the machines are planned. */
+type BuildOptions = { cache?: BuildCache; places?: Places; scale?: number };
+
 /** Returns a function that builds a recipe, or says why the machines cannot run on it. */
 export const builderFor = (
   world: World,
   setup: Scenario,
-  imported: ImportFindings | undefined,
-  cache = new BuildCache(),
+  imported: Findings | undefined,
+  { cache = new BuildCache(), places, scale = 1 }: BuildOptions = {},
 ) => {
-  const [market, estates] = [marketIn(world), machinesIn(world, imported)];
+  const [market, estates] = [marketIn(world), grownMachinesIn(world, imported, scale)];
   const states = new Map(estates.flat().map(({ settings }) => [settings.name, settings.state]));
   // The world can have fewer machines than the setup, if a part of the datacenter is planned.
   const vms = setup.vms.flatMap((vm) => (states.has(vm.name) ? { ...vm, state: states.get(vm.name)! } : []));
-  const [company, settingsOf] = [companyIn({ ...setup, vms }), untiedIn(setup)];
+  const [company, settingsOf] = [{ ...companyIn({ ...setup, vms }), ...places?.parts }, untiedIn(setup)];
   const known = new Map<string, SizedHostGroup[][]>();
   const groupsFor = (wanted: SizingRequirements, chosen: ChosenHosts = []): SizedHostGroup[] => {
     const key = [wanted.storage, wanted.sites, wanted.min, wanted.max].join();
@@ -174,10 +183,32 @@ export const builderFor = (
     addMachines(draft, groups, recipe, settingsOf);
     for (const { lun } of file.guestClusters!)
       if (lun) addToArray(draft, [{ name: lun, sizeMB: named(world, 'luns', lun)!.sizeMB, letter: null }]);
-    if (copy === 'standby') addReplicaHosts(draft, copies());
-    if (copy === 'replica') addReplicaHosts({ ...draft, switches: 1 }, copies(), addSecondSite(draft));
+    if (places?.main) for (const part of [...file.hosts, ...file.arrays]) part.site = places.main;
+    if (copy === 'standby') addReplicaHosts(draft, copies(), { site: places?.main, name: 'HVSTANDBY01' });
+    if (copy === 'replica')
+      addReplicaHosts({ ...draft, switches: 1 }, copies(), {
+        site: addSecondSite(draft),
+        name: 'HVREPLICA01',
+      });
     if (copy === 'stretched') stretchClusters(draft, groups, addSecondSite(draft));
     parts.finish?.(file);
     return cache.build(file);
   };
+};
+
+/** Returns the cheapest cluster for the machines of a setup, bought new. With the Standard targets, that is the suggestion Everyday targets. */
+export const cheapestClusterFor = (setup: Scenario): Scenario | NotApplicable => {
+  const biller = new Biller(setup);
+  const { world, baseline } = biller;
+  const build = builderFor(world, setup, undefined, {
+    places: keptPlacesOf(setup, baseline),
+    scale: growthScaleIn(world),
+  });
+  const all = recipesFor(world).flatMap((recipe) =>
+    recipe.copy || recipe.storage === 'local' ? [] : build(recipe),
+  );
+  const priced = all.flatMap((it) =>
+    'reason' in it ? [] : { setup: it.origins, total: biller.billOf(it.origins, it.world).total },
+  );
+  return priced.sort((a, b) => a.total - b.total).at(0)?.setup ?? all.find((it) => 'reason' in it)!;
 };

@@ -14,19 +14,26 @@ import {
   MAX_MEMORY_SHARE,
   plannedMB,
   TYPICAL_MEMORY_GB,
+  growthScaleOf,
 } from '../../../simulation/domain/hosts/proposed-memory.ts';
 import { fewerHosts } from './fewer-hosts.ts';
+import { moneyOf } from '../../../simulation/domain/business-figures/figures.ts';
 
 /**
  * Returns the smallest standard memory size in GB, at least `minMB`, with which the cluster's machines fit after a node
  * fails.
  */
-const sizeFor = (name: string, { clusters, hosts, vms }: Scenario, minMB: (sizes: number[]) => number) => {
+const sizeFor = (
+  name: string,
+  { clusters, hosts, vms, money }: Scenario,
+  minMB: (sizes: number[]) => number,
+) => {
   const cluster = clusters.find((it) => it.name === name);
   if (!cluster || !can(cluster.os, 'laterHardware')) return undefined;
   const nodes = hosts.filter((it) => cluster.nodes.includes(it.name) && isInService(it));
+  const scale = growthScaleOf(moneyOf(money));
   const sizes = vms.flatMap((vm) =>
-    vm.state === 'running' && cluster.nodes.includes(vm.on) ? vmMemoryMB(plannedMB(vm)) : [],
+    vm.state === 'running' && cluster.nodes.includes(vm.on) ? scale * vmMemoryMB(plannedMB(vm)) : [],
   );
   const neededMB = Math.max(sum(sizes) / MAX_MEMORY_SHARE / (nodes.length - 1), ...sizes) + HOST_RESERVE_MB;
   return TYPICAL_MEMORY_GB.find(

@@ -1,6 +1,6 @@
 /** The names that a new design takes over, so that its pictures and papers speak of the user's own sites and clusters. */
 import type { World } from '../../../simulation/engine/kernel/world.ts';
-import type { WorkloadVm } from './machines.ts';
+import type { WorkloadVm } from '../../bill/worker/machines.ts';
 
 export type OwnNames = {
   /** The site of the first host, and then the others. */

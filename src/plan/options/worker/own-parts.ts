@@ -1,30 +1,23 @@
 /** Builds a recipe (a standard design) from owned hosts, arrays and drives, and buys the rest. */
 
-import { isPhysical } from '../../../simulation/domain/backup/equipment.ts';
 import { nameKey } from '../../../simulation/domain/names.ts';
 import { sizeHosts } from '../../../simulation/domain/hosts/size-hosts.ts';
 import { type Design, devicesOf } from '../../../simulation/domain/business-figures/designs.ts';
 import type { Host } from '../../../simulation/domain/records/hardware.ts';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import { isLocalDisks } from '../../../simulation/domain/storage/local-disks.ts';
-import type { Bill } from '../model/table.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
-import { rowName, type Baseline } from './baseline.ts';
-import { assumes } from './invented.ts';
-import { ownersBill } from './bill/bills.ts';
-import { hostSizesOf } from './bill/bill-input.ts';
-import { orderedArraysOf } from './bill/hardware-lines.ts';
-import { designOnPlatforms, withQuotes, type BuiltDesign } from './candidates.ts';
-import { machinesIn, estateOf, type WorkloadVm } from './machines.ts';
-import {
-  marketIn,
-  type builderFor,
-  type RecipeParts,
-  type DesignRecipe,
-  type ChosenHosts,
-} from './new-designs.ts';
+import { rowName, type Baseline } from '../../bill/worker/baseline.ts';
+import { assumes } from '../../bill/worker/invented.ts';
+import { hostSizesOf } from '../../bill/worker/bill-input.ts';
+import { estateOf, type WorkloadVm } from '../../bill/worker/machines.ts';
+import { marketIn, type RecipeParts, type DesignRecipe, type ChosenHosts } from './new-designs.ts';
 import { type SizedHostGroup, type HardwareMarket, maxHosts, type SizingRequirements } from './sizing.ts';
+import { HardwareDesign } from './hardware-design.ts';
+import { grownMachinesIn } from './growth.ts';
+import { remembered } from '../../../lib/remembered.ts';
+import type { Bill } from '../../bill/model/bill.ts';
 
 type Need = { machines: readonly WorkloadVm[]; market: HardwareMarket };
 
@@ -101,12 +94,12 @@ const renameArray = ({ arrays }: Scenario, array: { name: string }, name: string
 };
 
 const storageOf = (world: World, owned: Design) => {
-  const arrays = orderedArraysOf(owned)
+  const arrays = devicesOf(owned)
+    .toSorted((a, b) => Number(a.holds !== 'machines') - Number(b.holds !== 'machines'))
     .map(({ id }) => world.arrays[id])
     .filter((it) => !isLocalDisks(it));
   const pool = owned.arrays.map(({ id }) => world.arrays[id].pool).find((it) => it?.media === 'flash');
   const fabric = Object.values(world.hosts).find((it) => it.fabric !== 'pool')?.fabric;
-  const drives = sumOf(pool?.servers ?? [], (it) => it.drives);
   const pairsIn = (file: Scenario) =>
     file.arrays
       .filter((it) => !it.pool && !isLocalDisks(it))
@@ -136,20 +129,7 @@ const storageOf = (world: World, owned: Design) => {
       const hadPool = Object.values(world.arrays).find((it) => it.pool === pool);
       if (madePool && hadPool && madePool.pool!.driveGB === pool?.driveGB)
         renameArray(file, madePool, hadPool.name);
-      // Two sites that already use a domain controller elsewhere need no new one.
-      if (
-        file.sites &&
-        owned.sites > 1 &&
-        Object.values(world.servers).some((it) => isPhysical(it) && it.site === null)
-      )
-        file.servers = file.servers!.slice(0, -1).map((it) => ({ ...it, site: undefined }));
-      // Keep the distance between the owned sites.
-      for (const link of file.siteLinks ?? []) link.km = Object.values(world.siteLinks).at(0)?.km ?? link.km;
     },
-    reusedIn: (file: Scenario) => ({
-      arrays: pairsIn(file).length,
-      drives: file.arrays.every((it) => !it.pool || it.pool.driveGB === pool?.driveGB) ? drives : 0,
-    }),
   };
 };
 
@@ -158,8 +138,8 @@ const without = (stock: readonly Host[], taken: ChosenHosts): Host[] => {
   return stock.filter(({ name }) => !names.has(name));
 };
 
-/** A built design with the owner's bill on each platform. */
-type Way = BuiltDesign & { bills: Bill[] };
+/** Returns null for a design that cannot be built. */
+export type BuildDesign = (recipe: DesignRecipe, parts?: RecipeParts) => HardwareDesign | null;
 
 const cheapest = <T>(all: readonly T[], priceOf: (one: T) => number): T[] =>
   all.toSorted((a, b) => priceOf(a) - priceOf(b)).slice(0, 1);
@@ -172,52 +152,45 @@ const MAX_CHOICES = 3;
 
 export class OwnParts {
   readonly #world: World;
-  readonly #baseline: Baseline;
-  readonly #build: ReturnType<typeof builderFor>;
-  readonly #isPossible: (built: BuiltDesign) => boolean;
+  readonly #baseline: Baseline & { owned: Design };
+  readonly #build: BuildDesign;
   readonly #estates: WorkloadVm[][];
   readonly #stock: Host[];
-  readonly #built = new Map<string, Way | null>();
+  readonly #built = new Map<string, HardwareDesign | null>();
   /** Caches host choices by storage kind and number of sites: replicas do not change which hosts are best. */
   readonly #chosen = new Map<string, ChosenHosts[]>();
 
-  constructor(
-    world: World,
-    baseline: Baseline,
-    build: ReturnType<typeof builderFor>,
-    isPossible: (built: BuiltDesign) => boolean,
-  ) {
-    const { imported, owned } = baseline;
-    [this.#world, this.#baseline, this.#build, this.#isPossible] = [world, baseline, build, isPossible];
-    this.#estates = machinesIn(world, imported);
+  constructor(world: World, baseline: Baseline & { owned: Design }, build: BuildDesign) {
+    const { imported, owned, writtenOff } = baseline;
+    [this.#world, this.#baseline, this.#build] = [world, baseline, build];
+    this.#estates = grownMachinesIn(world, imported);
     this.#stock = hostSizesOf(owned)
-      .flatMap(({ id, isWrittenOff }) => (id in world.hosts && !isWrittenOff ? world.hosts[id] : []))
-      .filter(({ power }) => power.kind === 'on');
+      .flatMap(({ id }) => (id in world.hosts ? world.hosts[id] : []))
+      .filter(({ name, power }) => power.kind === 'on' && !writtenOff.has(name));
   }
 
-  /** Returns the cheapest build of a recipe for each platform. */
-  waysFor(recipe: DesignRecipe): BuiltDesign[] {
+  cheapestFor(recipe: DesignRecipe): HardwareDesign | null {
     const { storage, sites, copy } = recipe;
-    const { imported, owned } = this.#baseline;
+    const { imported, owned, writtenOff } = this.#baseline;
     this.#built.clear();
     // For an import with an array, try only new hosts on that array. The fixes already cover its present hosts, and
     // keep all that the files show about them.
-    if (imported && storage === 'array' && !sites && devicesOf(owned).length > 0) {
-      const isReal = !assumes(imported, 'vsan', 's2d') && devicesOf(owned).length === owned.arrays.length;
-      return isReal ? [this.#priced(recipe, [], [], true) ?? []].flat() : [];
-    }
-    const key = [storage, sites].join();
-    if (!this.#chosen.has(key)) this.#chosen.set(key, this.#hostsFor(recipe));
-    const ways = this.#chosen
-      .get(key)!
-      .flatMap((hosts) =>
+    if (imported && storage === 'array' && !sites && devicesOf(owned).length > 0 && writtenOff.size === 0)
+      return this.#keepsStorage(recipe) ? this.#priced(recipe, [], []) : null;
+    const ways = remembered(this.#chosen, [storage, sites].join(), () => this.#hostsFor(recipe)).flatMap(
+      (hosts) =>
         (copy && !sites ? [...this.#copiesBeside(hosts), []] : [[]]).flatMap(
           (copies) => this.#priced(recipe, hosts, copies) ?? [],
         ),
-      )
-      .filter(({ source }) => source.kind === 'new' && source.reuses);
-    const best = ways.at(0)?.bills.flatMap((_, i) => cheapest(ways, ({ bills }) => bills[i].total));
-    return [...new Set(best)];
+    );
+    return cheapest(ways, ({ price }) => price).at(0) ?? null;
+  }
+
+  /** An import keeps only a real array: no export shows which drives are reusable. */
+  #keepsStorage({ storage, sites }: DesignRecipe): boolean {
+    const { imported, owned } = this.#baseline;
+    const isReal = !assumes(imported, 'vsan', 's2d') && devicesOf(owned).length === owned.arrays.length;
+    return !imported || (storage === 'array' && !sites && isReal && owned.arrays.length > 0);
   }
 
   #choicesFrom(
@@ -230,7 +203,7 @@ export class OwnParts {
 
   /**
    * Returns the host choices to try. For one cluster: each set of owned hosts, and new hosts. For several: the first
-   * choice, and each cluster's cheapest on each platform.
+   * choice, and each cluster's cheapest.
    */
   #hostsFor(recipe: DesignRecipe): ChosenHosts[] {
     const [{ hosts, vms }, { imported, clusterOf }] = [this.#world, this.#baseline];
@@ -247,16 +220,15 @@ export class OwnParts {
     if (choices.length === 1) return rounds;
     const tried = rounds.flatMap((chosen) => {
       const way = this.#priced(recipe, chosen, []);
-      return way ? { chosen, ...way } : [];
+      return way ? { chosen, bill: way.bill } : [];
     });
     const partOf = ({ byCluster, total }: Bill, [{ settings }]: WorkloadVm[]) =>
       byCluster?.clusters.find(({ name }) => name === rowName(clusterOf.get(settings.name)!))?.total ?? total;
-    const mixed = (tried.at(0)?.bills ?? []).map((_, platform) =>
-      this.#estates.map(
-        (machines, i) => cheapest(tried, ({ bills }) => partOf(bills[platform], machines))[0].chosen[i],
-      ),
-    );
-    return [rounds[0], ...mixed];
+    if (tried.length === 0) return [rounds[0]];
+    return [
+      rounds[0],
+      this.#estates.map((machines, i) => cheapest(tried, ({ bill }) => partOf(bill, machines))[0].chosen[i]),
+    ];
   }
 
   /** Assigns leftover hosts of any cluster to hold the replicas, those of another site first. */
@@ -271,42 +243,12 @@ export class OwnParts {
     return choices.length > 1 ? [choices.map((own) => own.at(0))] : choices[0].map((it) => [it]);
   }
 
-  /**
-   * Builds and bills a recipe; null if it cannot be built. An import keeps no storage by default: no export shows which
-   * drives are reusable.
-   */
-  #priced(
-    recipe: DesignRecipe,
-    hosts: ChosenHosts,
-    copies: ChosenHosts,
-    keepsStorage = !this.#baseline.imported,
-  ): Way | null {
-    const [baseline, reserved] = [this.#baseline, this.#stock];
+  #priced(recipe: DesignRecipe, hosts: ChosenHosts, copies: ChosenHosts): HardwareDesign | null {
     const taken = [...hosts, ...copies].flatMap((it) => it?.present ?? []);
     const key = JSON.stringify([taken, [hosts, copies].map((all) => all.map((it) => it?.hosts.length))]);
-    if (this.#built.has(key)) return this.#built.get(key)!;
-    const storage = keepsStorage ? storageOf(this.#world, baseline.owned) : undefined;
-    const draft = { ...storage?.draftFor(hosts[0]), reserved };
-    const made = this.#build(recipe, { hosts, copies, draft, finish: storage?.finish });
-    if ('reason' in made) return null;
-    const { origins, world } = made;
-    const reuses = {
-      hosts: origins.hosts.flatMap(({ name }) => (taken.some((it) => it.name === name) ? name : [])),
-      ...(storage?.reusedIn(origins) ?? { arrays: 0, drives: 0 }),
-    };
-    // Mark the array as assumed, so that its upkeep stays out of the price when the design is opened.
-    const assumed = keepsStorage && baseline.imported && { assumptions: [{ topic: 'array' as const }] };
-    const scenario = { ...withQuotes(origins, world, baseline), ...assumed };
-    const source = {
-      kind: 'new' as const,
-      scenario,
-      ...(reuses.hosts.length + reuses.arrays > 0 && { reuses }),
-    };
-    const built = { source, world, origins };
-    const way = this.#isPossible(built)
-      ? { ...built, bills: designOnPlatforms(built, baseline).map((it) => ownersBill(it, baseline)) }
-      : null;
-    this.#built.set(key, way);
-    return way;
+    const storage = this.#keepsStorage(recipe) ? storageOf(this.#world, this.#baseline.owned) : undefined;
+    return remembered(this.#built, key, () =>
+      this.#build(recipe, { hosts, copies, draft: storage?.draftFor(hosts[0]), finish: storage?.finish }),
+    );
   }
 }

@@ -1,15 +1,11 @@
+/** Single hosts of an import get a cluster. */
 import { expect, it } from 'vitest';
-import type { Scenario } from '../../../simulation/domain/scenario.ts';
-import { amountOf } from '../model/bill-items.ts';
-import { evidenceAfter } from '../model/platforms.ts';
-import { recommend, type DesignColumn } from '../model/recommend.ts';
-import { PRESETS } from '../../../simulation/domain/targets/targets.ts';
-import { alsoTestedLines } from '../model/remaining.ts';
-import { sumOf } from '../../../lib/format/numbers.ts';
 import { csv, designOf } from '../../risks/worker/testing/inventories.ts';
-import { pricedIn, playedIn } from './testing/tables.ts';
-import { orderIn, proposalFor } from './testing/exports.ts';
-import { eachNth, IS_THOROUGH } from '../../../testing/sample-size.ts';
+import { optionAt, optionsOf, changesIn } from './testing/exports.ts';
+import { memoryIn, lineIn, designsIn } from './testing/tables.ts';
+import { missedBy } from '../model/comparison.ts';
+import { hasImportedHosts } from '../../../simulation/domain/import/findings.ts';
+import { sum } from '../../../lib/format/numbers.ts';
 
 type Estate = { place: string; size: number; type: string };
 
@@ -37,63 +33,56 @@ const importOf = async ({ place, size, type }: Estate) => {
   return scenario;
 };
 
-const proposalOf = async (estate: Estate) => {
-  const result = await proposalFor(await importOf(estate));
-  for (const { now, perYear, items } of result.all.flatMap(({ bill }) => bill.lines))
-    expect(sumOf(items, amountOf)).toBeCloseTo(now + perYear, -1);
-  return result;
-};
+const movedFor = async (estate: Estate) => optionAt(optionsOf(await importOf(estate), {}, true), 'all');
 
-const hostsIn = ({ design }: DesignColumn) =>
-  design.clusters!.map(({ hosts }) => hosts.map(({ ramGB }) => ramGB));
-
-const BESIDE_CLUSTER = [
-  { size: 8, type: 'VMFS', ramGB: 128 },
+it.each([
+  { size: 8, type: 'VMFS', ramGB: 192 },
   { size: 20, type: 'vsan', ramGB: 192 },
   { size: 40, type: 'VMFS', ramGB: 256 },
-];
-
-it.each(BESIDE_CLUSTER)(
+])(
   'given two machines of $size GB beside a cluster on $type, then they move into it, and its nodes have $ramGB GB',
   async ({ ramGB, ...estate }) => {
-    const result = await proposalOf({ ...estate, place: 'Office' });
-    const best = result.recommended!;
-    expect(hostsIn(best)).toEqual([[ramGB, ramGB], []]);
-    // 20 % of 40 cores, on the 16 that are left.
-    expect(best.design.clusters![0].margin!.processors.share).toBeCloseTo(0.5);
-    expect(best.bill.lines.find(({ key }) => key === 'storage')!.now).toBeGreaterThan(0);
-    expect(orderIn(result)).toContain('Change: the machines of solo moved into Main');
-
-    const { scenario } = best.design.source as { scenario: Scenario };
-    const opened = pricedIn(scenario).designs[best.key === 'stay' ? 1 : 0];
-    expect(opened.bills.owned.perYear).toBe(best.bill.perYear);
-  },
-);
-
-it.each(eachNth(3, BESIDE_CLUSTER))(
-  'given two machines of $size GB beside a cluster on $type, then Risks and the paper name a cluster for their host',
-  async (estate) => {
-    const table = playedIn(
-      await importOf({ ...estate, place: 'Office' }),
-      ({ shape }) => IS_THOROUGH || shape.sites === 1,
-    );
-    const result = recommend(table, { targets: PRESETS.standard.targets, alreadyOwned: true });
-    expect(alsoTestedLines(result.recommended!, result).join()).toContain('Clustering our hardware');
+    const option = await movedFor({ ...estate, place: 'Office' });
+    expect([memoryIn(option.setup), missedBy(option), changesIn(option).at(-1)]).toEqual([
+      [ramGB, ramGB],
+      [],
+      'Retire solo',
+    ]);
+    expect(lineIn(option.bill, 'storage')!.now).toBeGreaterThan(0);
   },
 );
 
 it('given a single host in another datacenter, then it gets a partner there, and the cluster stays as it is', async () => {
-  const [stay, move] = (await proposalOf({ size: 8, type: 'VMFS', place: 'Branch' })).columns;
-  for (const one of [stay, move])
-    expect([one.missed, hostsIn(one)]).toEqual([
-      [],
-      [
-        [128, 128],
-        [64, 64],
-      ],
-    ]);
-  expect(stay.bill.lines.find(({ key }) => key === 'subscription')!.perYear).toBe(4 * 16 * 190);
-  const { scenario } = move.design.source as { scenario: Scenario };
-  const [after] = pricedIn({ ...scenario, evidence: evidenceAfter(move, scenario) }).designs;
-  expect(after.bills.owned).toMatchObject({ now: 0, perYear: move.bill.perYear });
+  const option = await movedFor({ size: 8, type: 'VMFS', place: 'Branch' });
+  expect([missedBy(option), memoryIn(option.setup)]).toEqual([[], [128, 128, 64, 64]]);
 });
+
+it.each([
+  { sizes: [64, 64], each: 8, after: [64, 64] },
+  { sizes: [64, 64], each: 40, after: [128, 128] },
+  { sizes: [64, 256], each: 60, after: [192, 256] },
+  { sizes: [96, 96, 96], each: 40, after: [96, 96, 96] },
+])(
+  'given single hosts of $sizes GB that run $each GB each, then their cluster buys drives and memory, and no host',
+  async ({ sizes, each, after }) => {
+    const { scenario } = await designOf([
+      csv(
+        ['VMName', 'ComputerName', 'State', 'ProcessorCount', 'MemoryAssigned', 'IsClustered'],
+        ...sizes.map((_, i) => [`vm${i}`, `HV${i}`, 'Running', 2, each * 2 ** 30, 'False']),
+      ),
+      csv(
+        ['ComputerName', 'LogicalProcessorCount', 'MemoryCapacity'],
+        ...sizes.map((size, i) => [`HV${i}`, 32, (size - 0.375) * 2 ** 30]),
+      ),
+    ]);
+    const { setup, bill } = designsIn(scenario).find(
+      (it) => hasImportedHosts(it.setup) && it.setup.arrays.some(({ pool }) => pool),
+    )!;
+    expect(memoryIn(setup).map(Math.ceil)).toEqual(after);
+    expect((['hosts', 'storage', 'retiring'] as const).map((key) => lineIn(bill, key)?.now ?? 0)).toEqual([
+      8 * (sum(after) - sum(sizes)),
+      4 * sizes.length * 250,
+      0,
+    ]);
+  },
+);

@@ -12,10 +12,9 @@ import type {
   ScenarioLun,
   ScenarioHost,
   ScenarioNic,
+  ScenarioCluster,
 } from '../../../simulation/domain/scenario.ts';
 import { allocatedMB } from '../../../simulation/domain/storage/array-capacity.ts';
-import type { Regrouping } from '../model/table.ts';
-import type { ImportFindings } from '../../risks/model/analysis.ts';
 import { defaultSettings } from '../../../simulation/engine/build/clusters.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { sumOf, sum } from '../../../lib/format/numbers.ts';
@@ -24,15 +23,28 @@ import { asArray } from '../../../simulation/scenario/pools.ts';
 import { toFile } from '../../../simulation/scenario/to-file.ts';
 import { freeName } from '../../../simulation/domain/setup/free-name.ts';
 import { isInService, moveMachines, forget } from '../../../simulation/what-if/changes/one-node-less.ts';
-import type { Baseline } from './baseline.ts';
-import { localClustersIn } from './local-machines.ts';
-import { type WorkloadVm, machinesIn } from './machines.ts';
+import type { Baseline } from '../../bill/worker/baseline.ts';
+import { type WorkloadVm, spaceMB } from '../../bill/worker/machines.ts';
 import { marketIn } from './new-designs.ts';
-import { type HardwareMarket, spaceMB, drivesFor } from './sizing.ts';
+import { type HardwareMarket, drivesFor } from './sizing.ts';
 import { inVolumes } from '../../../simulation/domain/storage/volume-limits.ts';
+import { type Findings, onLocalDisks } from '../../../simulation/domain/import/findings.ts';
+import { grownMachinesIn } from './growth.ts';
+
+/** The clusters that have running machines, all of them on local disks. */
+const localClustersIn = ({ clusters, vms }: Scenario, imported: Findings | undefined): ScenarioCluster[] => {
+  const local = onLocalDisks(imported);
+  return clusters.filter(({ nodes }) => {
+    const running = vms.filter(({ on, state }) => state === 'running' && nodes.includes(on));
+    return running.length > 0 && running.every(({ name }) => local.has(name));
+  });
+};
+
+/** The machines of hosts without shared storage join a `cluster`: a new one of these hosts, or a present one. */
+type Regrouping = { hosts: string[]; vms: string[]; cluster: string; isNew: boolean };
 
 /** Returns the hosts without a cluster, by location. */
-const singlesIn = ({ hosts, clusters, vms, hostGroups = [] }: Scenario, { evidence }: ImportFindings) => {
+const singlesIn = ({ hosts, clusters, vms, hostGroups = [] }: Scenario, { evidence }: Findings) => {
   const [nodes, used] = [new Set(clusters.flatMap((it) => it.nodes)), new Set(vms.map(({ on }) => on))];
   const areApart = evidence.some(({ topic }) => topic === 'several-sites');
   return Map.groupBy(
@@ -45,7 +57,7 @@ const singlesIn = ({ hosts, clusters, vms, hostGroups = [] }: Scenario, { eviden
  * Returns the regroupings to try: all such hosts form clusters at their location, or those next to a cluster move their
  * machines into it.
  */
-export const regroupingsFor = (file: Scenario, imported: ImportFindings): Regrouping[][] => {
+export const regroupingsFor = (file: Scenario, imported: Findings): Regrouping[][] => {
   const vmsOn = (hosts: string[]) => file.vms.flatMap(({ name, on }) => (hosts.includes(on) ? name : []));
   const local = localClustersIn(file, imported);
   const rebuilt = local.map(({ name, nodes }) => ({
@@ -203,11 +215,11 @@ export const regroupedFile = (
   world: World,
   original: Scenario,
   steps: readonly Regrouping[],
-  { imported, vmware }: Baseline,
+  { imported, vmware }: Pick<Baseline, 'imported' | 'vmware'>,
 ): Scenario | null => {
   const file = { ...structuredClone(original), alreadyOwned: true };
   const machines = new Map(
-    machinesIn(world, imported)
+    grownMachinesIn(world, imported)
       .flat()
       .map((it) => [it.settings.name, it]),
   );

@@ -14,8 +14,8 @@ import { POOL_SERVERS, usablePoolMB, defaultResiliency } from '../../../simulati
 import { inVolumes } from '../../../simulation/domain/storage/volume-limits.ts';
 import { VERSIONS } from '../../../simulation/domain/versions/versions.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
-import { clusterHours, upkeepLines } from './bill/work-lines.ts';
-import type { WorkloadVm } from './machines.ts';
+import { clusterHours, upkeepLines } from '../../bill/worker/work-lines.ts';
+import { type WorkloadVm, spaceMB } from '../../bill/worker/machines.ts';
 import type { ScenarioHost } from '../../../simulation/domain/scenario.ts';
 
 export type DesignStorage = 'local' | 'array' | 'pool';
@@ -32,13 +32,8 @@ export type SizedHostGroup = SizedHosts<WorkloadVm> & {
   present?: Pick<ScenarioHost, 'name' | 'model' | 'cpu' | 'logicalCpus' | 'ramMB'>[];
 };
 
-/** Our assumption: space for growth and checkpoints. */
-const HEADROOM_FACTOR = 1.25;
 /** The drives per server of a storage pool. `min`: Microsoft's minimum without a cache. `max`: the drive bays. */
 const DRIVES = { min: 4, max: 24 };
-
-export const spaceMB = (machines: readonly Pick<WorkloadVm, 'diskMB'>[]): number =>
-  1_024 * Math.ceil((HEADROOM_FACTOR * sumOf(machines, ({ diskMB }) => diskMB)) / 1_024);
 
 /**
  * Returns the drives for each node of a pool, including the repair reserve. The smallest drive sold is a quarter of the

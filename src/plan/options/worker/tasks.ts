@@ -1,43 +1,18 @@
-/** What Cost calculates in a worker. */
+/** What Options calculates in a worker. */
+import { PlayCache } from './play-cache.ts';
+import { type SuggestionsJob, suggestionsFor, ownOptionsOf } from './suggestions.ts';
+import { BuildCache } from './new-designs.ts';
+import type { Scenario } from '../../../simulation/domain/scenario.ts';
+import { builtSetupOf } from './built.ts';
+import { averagesPairOf } from './averages-pair.ts';
 
-import type { DesignCandidate, DesignTable } from '../model/table.ts';
-import type { RisksJob } from '../../risks/model/analysis.ts';
-import { reimported } from '../../risks/worker/applied/reimported.ts';
-import { applyFix } from './applied/answer.ts';
-import { pricesOf } from './fix-prices/answer.ts';
-import { outcomeOf } from './search.ts';
-import { DesignComparison } from './table.ts';
-import { jobOf, setupOfDesign } from './open.ts';
+/** Other targets or prices play the same failures again, so each kind of task keeps the plays of its last run. */
+const [ofSuggestions, ofOwn] = [new PlayCache(), new PlayCache()];
 
-/** The changes to the table since the last message. The designs' datacenters are too large to resend. */
-export type DesignTableUpdate = Omit<DesignTable, 'designs'> & {
-  added: DesignCandidate[];
-  outcomes: DesignCandidate['outcomes'][];
+export const optionTasks = {
+  suggest: (job: SuggestionsJob) =>
+    suggestionsFor(job, { cache: ofSuggestions.renew(), builds: new BuildCache() }),
+  playOwn: (setup: Scenario) => ownOptionsOf(setup, ofOwn.renew()),
+  builtSetupOf,
+  averagesPairOf,
 };
-
-const newsOf = ({ designs, ...rest }: DesignTable, known: readonly DesignCandidate[]): DesignTableUpdate => ({
-  ...rest,
-  added: designs.slice(known.length),
-  outcomes: known.map(({ outcomes }, i) =>
-    Object.fromEntries(Object.entries(designs[i].outcomes).filter(([kind]) => !(kind in outcomes))),
-  ),
-});
-
-/** Yields the prices, then each cell as it is played. Yields nothing for a datacenter without machines. */
-function* playDesigns(job: RisksJob): Generator<DesignTableUpdate, void> {
-  const comparison = DesignComparison.of(job);
-  if (comparison === null) return;
-  let sent = comparison.table;
-  yield newsOf(sent, []);
-  if (sent.isComplete) return;
-  for (const _ of comparison.play()) {
-    const { table } = comparison;
-    if (table.played === sent.played) continue;
-    yield newsOf(table, sent.designs);
-    if (table.isComplete) return;
-    sent = table;
-  }
-  yield newsOf(comparison.table, sent.designs);
-}
-
-export const costTasks = { playDesigns, jobOf, setupOfDesign, outcomeOf, pricesOf, applyFix, reimported };

@@ -5,8 +5,9 @@ import { sentences } from '../../../simulation/domain/diagnosis/wording.ts';
 import type { ImportEvidence, EvidenceTopic } from '../../../simulation/domain/import/evidence.ts';
 import { listed } from '../../../simulation/domain/text/listed.ts';
 import type { Analysis } from './analysis.ts';
-import { appliesToCluster, decidingIn, evidenceOf } from './origins.ts';
+import { decidingIn, evidenceOf } from './origins.ts';
 import { COLLECT_AGAIN, doubtText, hintText } from './in-risks.ts';
+import { appliesToCluster } from '../../../simulation/domain/import/findings.ts';
 
 export type VerdictScope = {
   analysis: Analysis;

@@ -4,6 +4,7 @@ import type { ImportEvidence, EvidenceTopic } from '../../../simulation/domain/i
 import type { FailureCase, CaseKind, ResultOrigin, Survey, Risk } from './analysis.ts';
 import { isTried } from '../../../simulation/domain/replay/applied-change.ts';
 import type { DownReason } from '../../../simulation/domain/failures/outcome.ts';
+import { appliesToCluster } from '../../../simulation/domain/import/findings.ts';
 
 /** The assumptions that can reverse the verdict on the loss of a host. The others change only the duration. */
 const OF_HOSTS: readonly AssumptionTopic[] = [
@@ -34,10 +35,6 @@ const DECIDING: Record<CaseKind, readonly AssumptionTopic[]> = {
   witness: ['witness'],
   directory: ['directory'],
 };
-
-/** Whether an assumption or evidence applies to the named cluster, or to all clusters. */
-export const appliesToCluster = ({ cluster }: Assumption | ImportEvidence, name: string | null): boolean =>
-  cluster === undefined || cluster === name;
 
 export const evidenceOf = (
   { imported }: Survey,

@@ -1,4 +1,4 @@
-/** The prices of the fixes of an analysis, and their texts. The amounts are those of Cost. */
+/** The prices of the fixes of an analysis, and their texts. The amounts are those of the one bill. */
 import { sentences } from '../../../simulation/domain/diagnosis/wording.ts';
 import { amountText } from '../../../simulation/domain/business-figures/amount-text.ts';
 import { termText } from '../../../simulation/domain/business-figures/plan-text.ts';
@@ -17,8 +17,6 @@ export type FixValue = { currency: string; years: number; price: number; caveats
 
 /** Parallel to the `trials` of the request; null for a candidate that cannot be priced. */
 export type Prices = (FixValue | null)[];
-
-export type PriceFixes = (request: PriceRequest) => Prices;
 
 export type RequestPrices = (question: PriceRequest) => Promise<Prices>;
 

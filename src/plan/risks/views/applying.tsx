@@ -8,9 +8,14 @@ import { useDatacenter } from '../../../console/store/hooks.tsx';
 import { useReadOnly } from '../../../console/store/selectors/rows.ts';
 import { Button } from '../../../console/ui/controls/button.tsx';
 import { useNotify } from '../../../console/ui/layout/notices.tsx';
+import type { StoredOption, Scenario } from '../../../simulation/domain/scenario.ts';
+import type { Purchase } from '../model/table/table.ts';
+import { freeOptionName } from '../../../simulation/domain/targets/options.ts';
+import { capitalizeFirst } from '../../../simulation/domain/text/listed.ts';
 
 export type FixCallbacks = {
   apply: (candidate: FixCandidate) => Promise<unknown>;
+  saveOption: (option: StoredOption) => Promise<unknown>;
   takeBack: () => Promise<unknown>;
   /** False for a datacenter that came with its changes, from a file or a link. */
   canTakeBack: () => Promise<boolean>;
@@ -19,6 +24,8 @@ export type FixCallbacks = {
 /** Null where nothing can be changed: in the Report, and in a read-only window. */
 export type FixControls = {
   start: (candidate: FixCandidate) => void;
+  /** Stores a fix beside the `options` that there are, and shows it. */
+  openOption: (purchase: Purchase, options: Scenario['options']) => void;
   takeBack: (() => void) | null;
   isPending: boolean;
 } | null;
@@ -36,17 +43,21 @@ export const useApplying = (changes: FixCallbacks | undefined, hasApplied: boole
         () => {},
       );
   }, [hasApplied, run]);
-  const replacing = useReplacement((candidate: FixCandidate | null) =>
-    candidate ? changes!.apply(candidate) : changes!.takeBack(),
-  );
-  const start = (candidate: FixCandidate | null) =>
+  const replacing = useReplacement((change: () => Promise<unknown>) => change());
+  const attempt = (change: () => Promise<unknown>) =>
     void replacing
-      .mutateAsync(candidate)
+      .mutateAsync(change)
       .catch(({ message }: Error) =>
         notify({ kind: 'error', title: 'The datacenter was not changed', text: message }),
       );
-  const takeBack = run !== undefined && undoableRun === run ? () => start(null) : null;
-  return changes && !readOnly ? { start, takeBack, isPending: replacing.isPending } : null;
+  if (!changes || readOnly) return null;
+  return {
+    start: (candidate) => attempt(() => changes.apply(candidate)),
+    openOption: ({ title, setup }, options) =>
+      attempt(() => changes.saveOption({ name: freeOptionName(capitalizeFirst(title), options), setup })),
+    takeBack: run !== undefined && undoableRun === run ? () => attempt(changes.takeBack) : null,
+    isPending: replacing.isPending,
+  };
 };
 
 export function Applied({ survey }: { survey: Survey }) {

@@ -9,7 +9,7 @@ import { datacenter } from '../../../simulation/engine/testing/datacenters.ts';
 import { kill } from '../../../simulation/engine/testing/run.ts';
 import { LIVE } from '../../../simulation/protocol/frames.ts';
 import { savedAtStart, savedOf } from '../worker/job.ts';
-import { pricesOf } from '../../options/worker/fix-prices/answer.ts';
+import { pricesOf } from '../worker/prices.ts';
 import { analyze } from '../worker/testing/analyze.ts';
 import { textTableOf } from '../../../console/ui/grid/grid-table.ts';
 import { csvOf } from '../../../console/ui/grid/spreadsheet-text.ts';
@@ -49,7 +49,14 @@ const opened = (
       <RisksView
         find={find}
         goTo={() => {}}
-        {...(apply && { changes: { apply, takeBack: async () => {}, canTakeBack: async () => true } })}
+        {...(apply && {
+          changes: {
+            apply,
+            saveOption: async () => {},
+            takeBack: async () => {},
+            canTakeBack: async () => true,
+          },
+        })}
         onReport={() => {}}
         facts={null}
         onImport={() => {}}

@@ -9,7 +9,7 @@ import type { Host } from '../../../simulation/domain/records/hardware.ts';
 import type { Vm } from '../../../simulation/domain/records/virtual-machines.ts';
 import { SECOND } from '../../../simulation/domain/units.ts';
 import { can } from '../../../simulation/domain/versions/versions.ts';
-import type { FailureCase, ImportFindings, CaseCell } from '../model/analysis.ts';
+import type { FailureCase, ImportFindings } from '../model/analysis.ts';
 import type { Fix } from '../../../simulation/domain/replay/applied-change.ts';
 import { versionOn } from '../../../simulation/engine/hardware/version.ts';
 import { companionsOf } from '../../../simulation/engine/hyperv/own-luns.ts';
@@ -246,17 +246,16 @@ const OF_SETTINGS = new Set(['noOwner', 'notClustered', 'idle', 'votes', 'otherP
 /** Returns the free changes that remove a cause of a host outage. Each list is applied whole or not at all. */
 export const settingsFor = (
   world: World,
-  { failure, cell }: { failure: FailureCase; cell: CaseCell },
+  failure: FailureCase,
+  all: readonly DownReason[],
   imported: Partial<ImportFindings>,
 ): Change[][] => {
-  if (failure.kind !== 'host' && failure.kind !== 'maintenance') return [];
+  if (failure.kind !== 'host') return [];
   const cluster = named(world, 'clusters', failure.cluster ?? '');
   const waitsLong = cluster && isolationMs(cluster) > CLUSTER_RESILIENCY.resiliencyPeriodSeconds * SECOND;
-  const reasons = cell.reasons.filter(({ kind }) => OF_SETTINGS.has(kind));
-  // Patching is played without a fault.
-  const one: FailureCase = { ...failure, faults: [{ fault: 'nodePowerLoss' }] };
+  const reasons = all.filter(({ kind }) => OF_SETTINGS.has(kind));
   return [
-    ...candidatesFor(world, one, reasons, imported).flatMap((it) =>
+    ...candidatesFor(world, failure, reasons, imported).flatMap((it) =>
       it.size === 1 || it.kind === 'witness' ? [it.changes] : [],
     ),
     ...(waitsLong ? [[{ kind: 'shorterIsolation' as const, name: cluster.name }]] : []),

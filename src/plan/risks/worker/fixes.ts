@@ -15,8 +15,9 @@ import { parseScenario } from '../../../simulation/scenario/parse.ts';
 import { toFile } from '../../../simulation/scenario/to-file.ts';
 import { applyAfterFixes } from '../../../simulation/what-if/changes/apply.ts';
 import { freeName } from '../../../simulation/domain/setup/free-name.ts';
-import { OF_MACHINES, assumptionsOf, importEvidenceIn } from './imported.ts';
+import { OF_MACHINES } from './imported.ts';
 import { isFaultOf } from '../../../simulation/domain/import/found-faults.ts';
+import { assumptionsOf, importEvidenceIn } from '../../../simulation/domain/import/findings.ts';
 
 type Design = Scenario & { assumptions: Assumption[]; evidence: ImportEvidence[] };
 

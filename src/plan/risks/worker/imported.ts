@@ -15,6 +15,7 @@ import type { SavedAction } from '../../../simulation/protocol/saved.ts';
 import { changedClustersIn } from './changed-clusters.ts';
 import { isFaultOf, WITNESS_FAULTS } from '../../../simulation/domain/import/found-faults.ts';
 import type { DownReason } from '../../../simulation/domain/failures/outcome.ts';
+import { assumptionsOf, importEvidenceIn } from '../../../simulation/domain/import/findings.ts';
 
 export type Origins = Pick<Scenario, 'assumptions' | 'evidence'> &
   Partial<Pick<Scenario, 'vms' | 'applied' | 'hosts' | 'namesInFiles'>>;
@@ -64,23 +65,6 @@ const holdingIn = (world: World) => {
     return machines?.some((vm) => topic !== 'no-room' || !isServing(vm)) ?? true;
   };
 };
-
-/** Older imports without evidence have the single topic `hardware` for all of these. */
-const HARDWARE: Assumption[] = [
-  { topic: 'array' },
-  { topic: 'site' },
-  { topic: 'switches' },
-  { topic: 'paths' },
-];
-
-export const assumptionsOf = ({ assumptions = [], evidence }: Origins): Assumption[] =>
-  evidence === undefined && assumptions.some(({ topic }) => topic === 'hardware')
-    ? [...assumptions, ...HARDWARE.filter(({ topic }) => !assumptions.some((it) => it.topic === topic))]
-    : assumptions;
-
-/** Every import assumes boot times, which distinguishes its file from one with handwritten assumptions. */
-export const importEvidenceIn = ({ assumptions = [], evidence }: Origins): ImportEvidence[] =>
-  evidence ?? (assumptions.some(({ topic }) => topic === 'boot-times') ? [{ topic: 'not-kept' }] : []);
 
 const nodesIn = ({ nodes, hosts, clusters }: World) =>
   Object.values(nodes).map(({ host, paused, cluster }) => {
@@ -264,12 +248,4 @@ export const singleLinksIn = (imported: ImportFindings | undefined): ImportEvide
     it.topic === 'one-uplink'
       ? it.vms && it.count === 1
       : ['one-path', 'dead-path'].includes(it.topic) && it.count === 1 && runsVmware(imported, it.cluster),
-  );
-
-/** The machines that have a file on the disks of their host, although the import simulates them on an array. */
-export const onLocalDisks = (imported: Pick<ImportFindings, 'evidence'> | undefined): Set<string> =>
-  new Set(
-    imported?.evidence.flatMap(({ topic, vms = [] }) =>
-      topic === 'local-only' || topic === 'local-disk' ? vms : [],
-    ),
   );

@@ -34,9 +34,17 @@ export class StagedSetup {
     return (yield* playCases(setting, failure, playsAll)).map((it) => withAssumedMemory(it, setup));
   }
 
-  *play(failure: FailureKind, playsAll = false): Generator<undefined, Column> {
-    const [{ day }, plays] = [this, yield* this.playCases(failure, playsAll)];
+  /** Corrects the cases of a failure by what the files of an import show. */
+  asInFiles(failure: FailureKind, plays: Play[]): Play[] {
     const analysis = isEveryday(failure) && this.analysis;
-    return columnOf(failure, day.rows, analysis ? withFiles(day, analysis, plays) : plays);
+    return analysis ? withFiles(this.day, analysis, plays) : plays;
+  }
+
+  *play(failure: FailureKind, playsAll = false): Generator<undefined, Column> {
+    return columnOf(
+      failure,
+      this.day.rows,
+      this.asInFiles(failure, yield* this.playCases(failure, playsAll)),
+    );
   }
 }

@@ -13,6 +13,7 @@ import { once } from '../../../testing/once.ts';
 import { tableOf } from '../../risks/worker/table/testing/tables.ts';
 import type { TableSource } from '../../risks/views/table/use-table.ts';
 import { RunbookView } from './runbook-view.tsx';
+import type { FixCallbacks } from '../../risks/views/applying.tsx';
 
 beforeEach(() => void stubDatabases());
 afterEach(cleanup);
@@ -30,12 +31,19 @@ const opened = (scenario: Scenario, playOnce = playWholesaler, firstTab: string 
   const setup = () => setupOf(console.engine.world, scenario);
   const [play, onSetup] = [vi.fn<TableSource['play']>(playOnce), vi.fn<(start: SetupStart) => void>()];
   const source = { readSetup: async () => setup(), play, startDraft };
+  const changes = {
+    apply: async () => {},
+    saveOption: vi.fn<FixCallbacks['saveOption']>(async () => {}),
+    takeBack: async () => {},
+    canTakeBack: async () => false,
+  };
   function Page() {
     const [tab, onTab] = useState(firstTab);
     const props = {
       tab,
       onTab,
       source,
+      changes,
       onSetup,
       drawWatched: nothing,
       drawFigures: nothing,
@@ -44,7 +52,7 @@ const opened = (scenario: Scenario, playOnce = playWholesaler, firstTab: string 
     return <RunbookView {...props} goTo={nothing} />;
   }
   console.render(<Page />);
-  return { setup, play, onSetup, engine: console.engine };
+  return { setup, play, changes, engine: console.engine };
 };
 
 const enter = (field: HTMLElement, value: string) => {
@@ -53,17 +61,19 @@ const enter = (field: HTMLElement, value: string) => {
   else fireEvent.blur(field);
 };
 
-it('given an owner and a number typed without a pause, then both are kept, also by a purchase, and nothing is played again', async () => {
-  const { setup, play, onSetup } = opened(WHOLESALER, playWholesaler, 'site');
+it('given an owner and a number typed without a pause, then both are kept, a purchase opens as an option, and nothing is played again', async () => {
+  const { setup, play, changes } = opened(WHOLESALER, playWholesaler, 'site');
   enter((await screen.findAllByRole('textbox', { name: /^Owner/ }))[0], 'Night shift');
   enter(screen.getAllByRole('textbox', { name: /^Phone/ })[0], '555-0110');
   const contacts = [{ name: 'Night shift', phone: '555-0110' }];
   await waitFor(() => expect(setup().runbook).toMatchObject({ contacts }));
 
   fireEvent.click(screen.getByRole('button', { name: /an immutable cloud backup/ }));
-  const proposed = onSetup.mock.lastCall![0].propose!(setup());
-  expect(proposed.runbook).toMatchObject({ contacts });
-  expect(proposed.backupStores).toHaveLength(WHOLESALER.backupStores!.length + 1);
+  await waitFor(() =>
+    expect(changes.saveOption.mock.lastCall![0].setup.backupStores).toHaveLength(
+      WHOLESALER.backupStores!.length + 1,
+    ),
+  );
   expect(play).toHaveBeenCalledOnce();
 });
 

@@ -14,11 +14,12 @@ import { failuresWorstFirst } from '../../risks/model/table/rows.ts';
 import { RUNBOOK_FAILURES } from '../../../simulation/domain/failures/runbook.ts';
 import { useRunbookEdits } from './use-runbook-edits.ts';
 import { PlanPage } from '../../components/plan-page/plan-page.tsx';
-import { proposalOf } from '../../risks/views/table/card.tsx';
 import { NoTable } from '../../risks/views/table/no-table.tsx';
+import { type FixCallbacks, useApplying } from '../../risks/views/applying.tsx';
 
 type Props = Pick<ViewProps, 'tab' | 'onTab' | 'goTo'> & {
   source: TableSource;
+  changes?: FixCallbacks;
   drawWatched: (props: WatchedStrikeProps) => ReactNode;
   drawFigures: (onClose: () => void) => ReactNode;
   onSetup: (start: SetupStart) => void;
@@ -40,6 +41,7 @@ export function RunbookView({
   onTab,
   goTo,
   source,
+  changes,
   drawWatched,
   drawFigures,
   onSetup,
@@ -50,6 +52,7 @@ export function RunbookView({
   const edit = useRunbookEdits(source);
   const [opened, open] = useState<'watch' | 'figures' | null>(null);
   const [{ table, setup }, onClose] = [run, () => open(null)];
+  const applying = useApplying(changes, false);
   const strike = table && runbookAt(tab, table);
   return (
     <PlanPage title="Runbook" more={[]} onReport={onReport}>
@@ -60,7 +63,7 @@ export function RunbookView({
             own={setup.runbook}
             onOpen={(next) => onTab(strikeTab(next))}
             onBack={() => goTo('weak-points', null, strikeTab(strike))}
-            onPurchase={(purchase) => onSetup(proposalOf(purchase))}
+            onPurchase={(purchase) => applying?.openOption(purchase, setup.options)}
             onPractice={onPractice && (() => onPractice(setup, strike))}
             onWatch={() => open('watch')}
             onFigures={() => open('figures')}

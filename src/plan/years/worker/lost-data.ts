@@ -16,7 +16,7 @@ import { arrayLag, missingDisks } from '../../../simulation/engine/manage/copy-l
 import { isReplicated } from '../../../simulation/engine/manage/replica/ends.ts';
 import { WRITABLE_MS } from '../../../simulation/engine/manage/sites/steps.ts';
 import { copiedIn } from '../../../simulation/engine/answers/recovery/failover-decision.ts';
-import { backupIntervalMs } from '../../options/worker/backup-interval.ts';
+import { backupIntervalMs } from './backup-interval.ts';
 
 /** The virtual machines that lose data, and the time span lost. It is endless for a machine without a copy. */
 export type LostData = Map<VmId, SimMs>;

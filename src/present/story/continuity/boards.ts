@@ -25,14 +25,14 @@ const MAX_COLUMNS = 4;
 const MAX_LABEL = 40;
 
 /** A name is never cut, so that a neutral one can replace it. */
-const labeled = (name: string, otherwise: string) =>
+export const labeled = (name: string, otherwise: string) =>
   name.length <= MAX_LABEL ? { label: name } : { label: otherwise, detail: name };
 
 const missesOnlyLoss = ({ verdict, misses, downtimeMs }: Cell): boolean =>
   verdict === 'missed' && !misses.downtime && downtimeMs !== null;
 
 /** Gives either the time until back or the lost work. A room takes "~" for a minus. */
-const spokenCell = (cell: Cell, isOfLoss = missesOnlyLoss(cell)): string => {
+export const spokenCell = (cell: Cell, isOfLoss = missesOnlyLoss(cell)): string => {
   const { time, loss } = cellText(cell);
   const said = isOfLoss ? (loss ?? 'loses nothing') : time.startsWith('~') ? downtimeText(cell, '') : time;
   const fallsShort = isOfLoss ? cell.misses.lostWork || cell.verdict === 'noCopy' : isMiss(cell);

@@ -49,6 +49,20 @@ const playing = (
   };
 };
 
+export const stagedFileOf = (scenario: Scenario): object =>
+  toFile({
+    ...withOwnDefaults(scenario),
+    // Figures of its own keep a presenter from entering others, which the written amounts would not follow.
+    money: { perHour: {}, ...scenario.money },
+    // A talk is passed around, and shows no owners, phone numbers or offers.
+    runbook: undefined,
+    proposal: undefined,
+    options: undefined,
+    orders: [],
+    randomFaults: [],
+    expect: [],
+  });
+
 export const stageStrike = ({ scenario, failsAt, endsAt, fault, steps }: StrikeFile): StagedStrike => {
   // A beat has no action at its very start.
   const actions = [...scenario.orders.map((it) => ({ ...it, at: 1 })), fault, ...steps];
@@ -57,14 +71,7 @@ export const stageStrike = ({ scenario, failsAt, endsAt, fault, steps }: StrikeF
   // The last service is back at `endsAt` itself, and the picture should show that.
   const end = Math.max(struckAt, endsAt + SECOND);
   return {
-    datacenter: toFile({
-      ...withOwnDefaults(scenario),
-      // Figures of its own keep a presenter from entering others, which the written amounts would not follow.
-      money: { perHour: {}, ...scenario.money },
-      // A talk is passed around, and shows no owners or phone numbers.
-      runbook: undefined,
-      orders: [],
-    }),
+    datacenter: stagedFileOf(scenario),
     strike: playing(actions, 0, struckAt, struckAt - failsAt, WATCHED_MS.strike),
     recovery: end > struckAt ? playing(actions, struckAt, end, end - struckAt, WATCHED_MS.recovery) : null,
     whole: playing(actions, 0, end, end - failsAt, WATCHED_MS.recovery),

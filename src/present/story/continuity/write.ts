@@ -36,7 +36,7 @@ import { OTHER_MACHINES } from '../../../simulation/domain/failures/rows.ts';
 type Beat = StoryInput['beats'][number];
 
 /** Returns the first sentence that fits a line. The last one must, so it has no names. */
-const sentence = (...texts: string[]): string =>
+export const fittingSentence = (...texts: string[]): string =>
   (texts.find(({ length }) => length <= MAX_SENTENCE) ?? texts.at(-1)!).replaceAll('{', '{{}');
 
 /** Results without a copy come first, since a purchase may cure them all and still meet no more targets. */
@@ -61,7 +61,7 @@ const resultsBeat = (title: string, when: string, table: RiskTable): Beat => {
   const { headline, cause } = headlineOf(table)!;
   return {
     title,
-    screen: sentence(`${when}, ${verdictText(table)}.`, `${capitalizeFirst(verdictText(table))}.`),
+    screen: fittingSentence(`${when}, ${verdictText(table)}.`, `${capitalizeFirst(verdictText(table))}.`),
     table: resultsBoard(table),
     say: notes(
       headline,
@@ -81,13 +81,14 @@ const endingOf = (table: RiskTable, strike: RunbookStrike): Pick<Beat, 'result' 
   const back = cells.filter((cell) => !stranded.some(({ service }) => service === cell.service));
   const [last] = back.toSorted((a, b) => b.downtimeMs! - a.downtimeMs!);
   const { withoutCopy, unknown } = playIn(table, strike);
-  if (unknown) return { result: sentence(headline, 'The way back is unknown.'), say: notes(headline, cause) };
+  if (unknown)
+    return { result: fittingSentence(headline, 'The way back is unknown.'), say: notes(headline, cause) };
   const count = `${formatCount(back.length)} of ${formatCount(cells.length)}`;
   const missed = cells.filter(isMiss).length;
   const lostWorkMs = Math.max(0, ...back.map((cell) => cell.lostWorkMs ?? 0));
   const time = stranded.length === 0 && last.downtimeMs !== 0 && downtimeText(last, 'about ');
   return {
-    result: sentence(
+    result: fittingSentence(
       headline,
       ...(stranded.length === 0 && missed > 0
         ? [`${formatCount(missed)} of ${formatCount(cells.length)} services miss a target.`]
@@ -110,7 +111,7 @@ const endingOf = (table: RiskTable, strike: RunbookStrike): Pick<Beat, 'result' 
 };
 
 const struck = (strike: RunbookStrike, ...before: string[]): string =>
-  sentence(
+  fittingSentence(
     ...[strikeTitle(strike), FAILURE_LABELS[strike.failure]].map((it) => [...before, `${it}.`].join(' ')),
   );
 
@@ -139,7 +140,7 @@ const endingWith = (table: RiskTable, { columns, changes }: Purchase, strike: Ru
   const verb = gainsDowntime(change) ? (downtimeMs === 0 ? '' : 'is back in ') : 'loses ';
   const texts = [`${service} ${verb}${gainOf(change).gain}.`, `It helps ${service}.`];
   return texts.some(({ length }) => length <= MAX_SENTENCE)
-    ? { ...ending, result: sentence(...texts) }
+    ? { ...ending, result: fittingSentence(...texts) }
     : ending;
 };
 
@@ -158,8 +159,8 @@ const purchaseBeats = (
     {
       title: 'Purchase',
       screen: isSetting(purchase)
-        ? sentence(`We would begin with ${purchase.title}.`, 'We would change this setting first.')
-        : sentence(`First, we would buy ${purchase.title}.`, 'We would buy this first.'),
+        ? fittingSentence(`We would begin with ${purchase.title}.`, 'We would change this setting first.')
+        : fittingSentence(`First, we would buy ${purchase.title}.`, 'We would buy this first.'),
       table: purchaseBoard(table, purchase),
       say: notes(`${heading}.`, `${effect} ${gain}.`, ...later),
     },

@@ -1,149 +1,149 @@
-import { withBackupOutside } from '../../../testing/datacenters/backup-outside.ts';
-import { readdirSync } from 'node:fs';
-import { beforeAll, describe, expect, it } from 'vitest';
-import { designTableOf } from '../../../plan/options/worker/table.ts';
-import { hostRows, machineRows, sheetOf } from '../../../plan/options/worker/testing/exports.ts';
-import { savedAtStart, savedOf } from '../../../plan/risks/worker/job.ts';
+/** The talk that follows a proposal plays, is short, and has the figures of Options. */
+import { expect, it } from 'vitest';
+import { hostRows, machineRows, sheetOf, optionsOf } from '../../../plan/options/worker/testing/exports.ts';
 import { designOf } from '../../../plan/risks/worker/testing/inventories.ts';
 import { PRESETS } from '../../../simulation/domain/targets/targets.ts';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
-import { MINUTE } from '../../../simulation/domain/units.ts';
-import { createEngine } from '../../../simulation/engine/engine.ts';
 import { toFile } from '../../../simulation/scenario/to-file.ts';
 import { productDatacenter } from '../../../testing/datacenters/product-datacenters.ts';
 import { openStory } from '../open.ts';
 import { packedStory } from '../pack.ts';
-import { faultsOf, talkAbout, textOf } from './testing/talks.ts';
 import { IS_THOROUGH } from '../../../testing/sample-size.ts';
+import type { Beat } from '../../../simulation/domain/replay/story.ts';
+import type { StoredTargets } from '../../../simulation/domain/targets/stored-targets.ts';
+import { decisionStory } from './write.ts';
+import { bestIn } from '../../../plan/options/model/comparison.ts';
+import { amountText } from '../../../simulation/domain/business-figures/amount-text.ts';
+import type { PlanOption } from '../../../plan/options/model/option.ts';
+import { cellText } from '../../../plan/risks/model/table/text.ts';
+import { SAMPLE_NAMES } from '../../../testing/picture/film-cases.ts';
 
-const STANDARD = { targets: PRESETS.standard.targets, alreadyOwned: true };
+/** What the audience reads as a beat ends, besides the labels of the picture. */
+const textOf = ({ result, figures, board }: Beat): string =>
+  [
+    result,
+    ...[...figures, ...(board?.sums ?? [])].flatMap((one) => [
+      one.label,
+      one.value,
+      'detail' in one ? one.detail : '',
+    ]),
+    board?.heading,
+    ...(board?.columns ?? []),
+    ...(board?.rows ?? []).flatMap(({ label, detail, cells }) => [
+      label,
+      detail,
+      ...cells.map(({ value }) => value),
+    ]),
+    board?.note,
+  ]
+    .filter(Boolean)
+    .join(' ');
 
-const talksAbout = (scenario: Scenario) => {
-  const job = { saved: savedAtStart(scenario) };
-  const table = designTableOf(job)!;
-  return (wishes: Parameters<typeof talkAbout>[2]) => talkAbout(job, table, wishes);
+const plain = (text: string): string => text.replaceAll(/\s/g, ' ');
+
+const talkAbout = (setup: Scenario, stored: StoredTargets = {}) => {
+  const decision = optionsOf(setup, stored);
+  const file = decisionStory({ decision, key: bestIn(decision)!.key });
+  return { decision, file, texts: textsOf(file) };
 };
 
-const textsOf = ({ opened }: Pick<ReturnType<typeof talkAbout>, 'opened'>): string[] =>
-  opened.ok
-    ? opened.story.beats.map((beat) => textOf(beat).replaceAll(/\s/g, ' '))
-    : [JSON.stringify(opened.problems)];
+/** By the title of each beat. */
+const textsOf = (file: unknown): Record<string, string> => {
+  const opened = openStory(JSON.parse(JSON.stringify(file)), undefined);
+  if (!opened.ok) throw new Error(JSON.stringify(opened.problems));
+  return Object.fromEntries(opened.story.beats.map((beat) => [beat.title, plain(textOf(beat))]));
+};
 
-const faultsWithEachPreset = (talkWith: ReturnType<typeof talksAbout>): string[] =>
-  Object.values(PRESETS).flatMap(({ targets }) =>
-    [true, false].flatMap((alreadyOwned) => faultsOf(talkWith({ targets, alreadyOwned }))),
-  );
+const MAX_WORDS = 90;
 
-const SAMPLES = readdirSync('public/datacenters')
-  .map((file) => file.replace('.json', ''))
-  .filter((name) => productDatacenter(name).vms.length > 0)
-  .toSorted();
+const faultsOf = ({ decision, texts }: ReturnType<typeof talkAbout>): string[] => {
+  const [best, [today]] = [bestIn(decision)!, decision.options];
+  const amount = (value: number) => amountText(value, decision.currency);
+  const timesOf = ({ results }: PlanOption) =>
+    Object.values(results).map(({ cell }) =>
+      cell.misses.lostWork && !cell.misses.downtime && cell.downtimeMs !== null
+        ? cellText(cell).loss!
+        : cellText(cell).time.replace('~', ''),
+    );
+  const shown = decision.isAssumed ? [best] : [today, best];
+  const expected = {
+    'Six failures': shown.flatMap(timesOf),
+    Options: decision.options.length > 1 ? shown.map(({ bill }) => amount(bill.total)) : [],
+    Decision: [best.bill.now, best.bill.perYear, best.bill.total].map(amount),
+  };
+  return [
+    ...Object.entries(expected).flatMap(([title, parts]) =>
+      parts.flatMap((it) =>
+        texts[title].includes(plain(it)) ? [] : `"${it}" is missing in: ${texts[title]}`,
+      ),
+    ),
+    ...Object.values(texts).filter(
+      (text) => text.split(' ').filter((word) => /\p{L}{2}/u.test(word)).length > MAX_WORDS,
+    ),
+  ];
+};
 
-// The fixed sample has two sites; the tests below have one.
+const SAMPLES = SAMPLE_NAMES.filter((name) => productDatacenter(name).vms.length > 0);
+
 it.each(IS_THOROUGH ? SAMPLES : ['replica'])(
-  'given the sample %s and each preset, then its talk plays, is short, and has the figures of Cost',
-  (name) => expect(faultsWithEachPreset(talksAbout(productDatacenter(name)))).toEqual([]),
+  'given the sample %s and each preset, then its talk has the figures of Options',
+  (name) => {
+    const talks = Object.values(PRESETS).map(({ targets }, i) =>
+      talkAbout(productDatacenter(name), { targets, alreadyOwned: i !== 1 }),
+    );
+    expect(talks.flatMap(faultsOf)).toEqual([]);
+  },
   300_000,
 );
 
-it('given an import from VMware and each preset, then the same holds, and the decision is called a budget', async () => {
-  const { scenario } = await designOf([sheetOf(machineRows(4, 2)), sheetOf(hostRows(2))]);
-  const talkWith = talksAbout(scenario);
-  expect(faultsWithEachPreset(talkWith)).toEqual([]);
-  expect(textsOf(talkWith(STANDARD)).at(-1)).toMatch(/Budget at the start .* This is a budget/);
-}, 120_000);
-
-describe('a list without hosts', () => {
-  let talkWith: ReturnType<typeof talksAbout>;
-  beforeAll(async () => {
-    const rows = machineRows(6, 1).map(({ Host: _host, Cluster: _cluster, ...row }) => row);
-    talkWith = talksAbout(withBackupOutside((await designOf([sheetOf(rows)])).scenario));
-  });
-
-  it(
-    'given each preset, then its talk plays, is short, and has the figures of Cost',
-    () => expect(faultsWithEachPreset(talkWith)).toEqual([]),
-    120_000,
-  );
-
-  it('given the targets Standard, then it begins with the machines, and compares two designs to buy', () => {
-    const talk = talkWith(STANDARD);
-    const { today, chosen } = talk.outline;
-    const texts = textsOf(talk);
-    expect([today, chosen].map(({ column }) => column.design.phrase)).toEqual(['one host', 'two nodes']);
-    expect(texts[0]).toMatch(/^We need hosts for 6 machines\./);
-    expect(texts[2]).toMatch(/^With 1 host: .* stops 6 machines.* about 9\.\d h/);
-    const more = (chosen.column.bill.total - today.column.bill.total).toLocaleString('en-US');
-    expect(texts[5]).toContain(`For $${more} more, the proposal meets our targets.`);
-    expect(JSON.stringify(talk.file.beats)).not.toMatch(/first plan|today/i);
-  });
+it('given the wholesaler, then a failure without a copy is played today and with the proposal, before three boards', () => {
+  const { texts } = talkAbout(productDatacenter('wholesaler'), { alreadyOwned: true });
+  expect(Object.keys(texts)).toEqual([
+    'Today',
+    'Failure',
+    'Same failure',
+    'Six failures',
+    'Options',
+    'Decision',
+  ]);
+  expect([texts.Failure, texts['Same failure']]).toEqual([
+    expect.stringMatching(/^No copy of .* is left/),
+    expect.stringMatching(/ is back after /),
+  ]);
 });
 
-describe('two nodes on one switch', () => {
-  const scenario = productDatacenter('two-node');
-  const atStart = { saved: savedAtStart(scenario) };
-  const table = designTableOf(atStart)!;
-  const talkWith = (wishes: Parameters<typeof talkAbout>[2]) => talkAbout(atStart, table, wishes);
+it('given an import from VMware, then staying is among the options, and the decision is called a budget', async () => {
+  const talk = talkAbout((await designOf([sheetOf(machineRows(4, 2)), sheetOf(hostRows(2))])).scenario);
+  expect([faultsOf(talk), talk.texts.Options, talk.texts.Decision]).toEqual([
+    [],
+    expect.stringContaining('Stay on VMware'),
+    expect.stringContaining('This is a budget'),
+  ]);
+});
 
-  it('given the targets Standard, then the failure of the switch is played on both designs, and a switch is bought', () => {
-    const talk = talkWith(STANDARD);
-    expect(talk.file.beats.map(({ title, orders }) => [title, orders?.length])).toEqual([
-      ['Today', undefined],
-      ['Failure', 1],
-      ['Proposal', undefined],
-      ['Same failure', 1],
-      ...['Targets', 'Risks', 'Cheaper', 'Prices', 'Decision'].map((title) => [title, undefined]),
-    ]);
-    const texts = textsOf(talk);
-    expect(texts[1]).toContain('Today: a switch failure stops 4 machines for about 3.8 h.');
-    expect(texts[3]).toContain('Proposed: a switch failure stops no machine.');
-    expect(texts[8]).toMatch(/Due now \$650 .* a second switch/);
-  });
+it('given a list without hosts, then the talk does not speak of today', async () => {
+  const rows = machineRows(6, 1).map(({ Host: _host, Cluster: _cluster, ...row }) => row);
+  const talk = talkAbout((await designOf([sheetOf(rows)])).scenario);
+  expect([faultsOf(talk), /today/i.test(Object.entries(talk.texts).join())]).toEqual([[], false]);
+});
 
-  it('given targets that no design meets, then there is nothing to sign', () => {
-    expect(textsOf(talkWith({ targets: PRESETS.critical.targets })).at(-1)).toMatch(
-      /^There is nothing to sign yet/,
-    );
+it('given a title that looks like a figure and markup, then it stays text, and neutral names replace all names', () => {
+  const marked = JSON.stringify({
+    ...productDatacenter('wholesaler'),
+    name: '<b>{cost}</b>',
+    realNames: true,
+  }).replaceAll('Warehouse', 'Zqx depot');
+  const talk = talkAbout(JSON.parse(marked) as Scenario, {
+    alreadyOwned: true,
+    targets: PRESETS.critical.targets,
   });
-
-  it('given targets that today’s design meets at the lowest price, then the talk says to buy nothing', () => {
-    const talk = talkAbout(
-      atStart,
-      { ...table, designs: table.designs.slice(0, 1) },
-      { ...STANDARD, targets: PRESETS.basic.targets },
-    );
-    expect(textsOf(talk).at(-1)).toMatch(/^Buy nothing\. Today’s design meets our targets\. Due now \$0 /);
-  });
-
-  it('given a machine that the user has turned off, then the talk plays the setup, as Cost does', () => {
-    const engine = createEngine(scenario);
-    engine.runUntil(MINUTE);
-    const action = { at: MINUTE, name: 'turnOffVm', args: { vm: 'vm:1' } } as const;
-    engine.order(action.name, action.args);
-    engine.runUntil(5 * MINUTE);
-    const job = { saved: savedOf(scenario, engine.world, [action]) };
-    const talk = talkAbout(job, designTableOf(job)!, STANDARD);
-    expect(faultsOf(talk)).toEqual([]);
-    expect(talk.file.beats[1]).toMatchObject({
-      result: expect.stringMatching(/^Today: a switch failure stops 4.machines for/) as unknown,
-      expect: [{ unavailable: 4 }],
-    });
-  });
-
-  it('given a title that looks like a figure and markup, then it stays text, and neutral names replace all names', () => {
-    const marked = JSON.stringify({ ...scenario, name: '<b>{cost}</b>', realNames: true }).replaceAll(
-      'VM traffic',
-      'zqx traffic',
-    );
-    const talk = talksAbout(JSON.parse(marked) as Scenario)(STANDARD);
-    expect(talk.opened).toMatchObject({ isReal: true, story: { title: 'Decision: <b>{cost}</b>' } });
-    expect(textsOf(talk)[8]).toContain('a second switch for zqx traffic');
-    const { file } = packedStory({ story: talk.file, datacenter: undefined, others: new Map() }, {}, true);
-    expect(JSON.stringify(file)).not.toMatch(/zqx|<b>/);
-    const neutral = textsOf({ opened: openStory(file, undefined) });
-    expect(neutral.slice(0, 6)).toEqual(textsOf(talk).slice(0, 6));
-    expect(neutral[8]).toContain('a second switch for Network');
-  });
+  const { file } = packedStory({ story: talk.file, datacenter: undefined, others: new Map() }, {}, true);
+  expect([talk.file.title, JSON.stringify(talk.file).includes('Zqx')]).toEqual([
+    'Proposal: <b>{cost}</b>',
+    true,
+  ]);
+  expect(JSON.stringify(file)).not.toMatch(/zqx|<b>/i);
+  expect(textsOf(file)['Six failures']).toBe(talk.texts['Six failures']);
 });
 
 it('given a brace that is followed by empty braces, then it begins no figure', () => {
@@ -153,5 +153,5 @@ it('given a brace that is followed by empty braces, then it begins no figure', (
     beats: [{ title: 'One', screen: '{{}machines} is {machines}.' }],
   };
   const opened = openStory(story, toFile(productDatacenter('two-node')));
-  expect(textsOf({ opened })).toEqual(['{machines} is 4.']);
+  expect(opened.ok && textOf(opened.story.beats[0])).toBe('{machines} is 4.');
 });

@@ -35,8 +35,6 @@ export type HostSize = {
   ramGB: number;
   isOnFibre: boolean;
   isEsx: boolean;
-  /** No design can count on this host, so one that needs it buys it again. */
-  isWrittenOff?: true;
   ports: DesignPort[];
 };
 
@@ -70,6 +68,9 @@ const isForReplicas = ({ workloads, replicas }: HostPool): boolean =>
 /** `holds`: the disks of virtual machines, only those that guest clusters share, or only copies, if anything. */
 export type DesignArray = {
   id: ArrayId;
+  /** An owned array is known by both. */
+  name?: string | undefined;
+  model?: string;
   isLarge: boolean;
   /** How many arrays work as this one, and are paid for. Default: 1. */
   units?: number;
@@ -92,6 +93,8 @@ export type Design = {
   arrays: DesignArray[];
   /** The number of sites with hosts. */
   sites: number;
+  /** Those of them that the company has anyway, so that they cost only a rack and power. */
+  ownSites?: string[];
   /** The number of physical domain controllers and DNS servers. */
   outside: number;
 };

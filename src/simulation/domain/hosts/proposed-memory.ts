@@ -11,6 +11,25 @@ export const TYPICAL_MEMORY_GB = [64, 128, 192, 256, 384, 512, 768, 1_024, 1_536
  */
 export const MAX_MEMORY_SHARE = 0.8;
 
+/** Even without growth, hosts keep a tenth to spare. */
+const MIN_GROWTH = 1.1;
+
+/**
+ * Returns the factor for the demand of machines with which hosts are sized for the end of the term. The limits of memory,
+ * processors and disks each leave room for a quarter more, so it is 1 for that growth.
+ */
+export const growthScaleOf = ({
+  growthPercent,
+  termYears,
+}: {
+  growthPercent: number;
+  termYears: number;
+}): number => {
+  let growth = 1;
+  for (let year = 0; year < termYears; year += 1) growth *= 1 + growthPercent / 100;
+  return MAX_MEMORY_SHARE * Math.max(MIN_GROWTH, growth);
+};
+
 /**
  * Returns the memory that hosts are sized for. With Dynamic Memory, that is the usual demand and its buffer, which is what
  * an export shows as assigned. The limit on a host's memory leaves room for the changes of a day.

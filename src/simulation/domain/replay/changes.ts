@@ -173,7 +173,14 @@ export const CHANGES = {
     label: 'Hyper-V Replica in another site',
     phrase: 'Hyper-V Replica in another site',
     summary:
-      'The new site has hosts with the memory and the disks for all virtual machines. Changes are sent every 30 s.',
+      'Another site gets hosts with the memory and the disks for all virtual machines. Changes are sent every 30 s.',
+  },
+  standbyHost: {
+    of: null,
+    label: 'A standby host',
+    phrase: 'a standby host with replicas',
+    summary:
+      'Hosts beside the present ones have the memory and the disks for all virtual machines. Changes are sent every 30 s.',
   },
   frequentReplicas: {
     of: null,
@@ -332,6 +339,13 @@ export const CHANGES = {
     phrase: 'weekly points that reach back a month',
     summary: 'Each short store that ransomware cannot reach also keeps weekly points.',
   },
+  frequentTapes: {
+    of: null,
+    ends: ['lostWork'],
+    label: 'Two tapes a day',
+    phrase: 'two backups to tape a day',
+    summary: 'In 2008, each nightly offline store also gets a backup at noon.',
+  },
   logs: {
     of: null,
     ends: ['lostWork'],
@@ -379,7 +393,8 @@ export const CHANGES = {
     ends: ['noCopy', 'lostWork', 'downtime'],
     label: 'Rotated disks',
     phrase: 'rotated disks',
-    summary: 'All machines are also backed up to removable disks, which are kept off site.',
+    summary:
+      'All machines are also backed up to removable disks, or in 2008 to tapes, which are kept off site.',
   },
   secondNas: {
     of: null,
@@ -409,6 +424,7 @@ export const CHANGE_KINDS = Object.keys(CHANGES) as ChangeKind[];
 
 export const PROTECTION_KINDS = [
   'keepLonger',
+  'frequentTapes',
   'logs',
   'runMachines',
   'cloud',
@@ -428,6 +444,7 @@ export type ProtectionKind = (typeof PROTECTION_KINDS)[number];
  */
 const PLANNED_KINDS = [
   'replicaSite',
+  'standbyHost',
   'oneNodeLess',
   'frequentReplicas',
   'continuousCopy',

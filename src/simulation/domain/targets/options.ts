@@ -88,3 +88,9 @@ export const withOption = (
     throw new Error(`A datacenter can have ${MAX_OPTIONS} options. Delete one first.`);
   return { ...datacenter, options: next.length > 0 ? next : undefined };
 };
+
+/** Returns a setup without its options. */
+export const todayOf = ({ options: _, ...setup }: Scenario): Scenario => setup;
+
+/** An option as Setup edits it: with today's machines, and in the place of the one that it `replaces`. */
+export type EditedOption = { name: string; replaces?: string | undefined; setup: Scenario };

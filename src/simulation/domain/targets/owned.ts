@@ -1,4 +1,4 @@
-/** A fix that is applied to an owned datacenter still has to be bought, so the file records the hardware from before. */
+/** Earlier versions recorded the hardware from before a fix, which was still to be bought. The bill has a line for the difference. */
 
 import type { Scenario } from '../scenario.ts';
 

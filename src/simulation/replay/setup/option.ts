@@ -17,6 +17,7 @@ import { toFile } from '../../scenario/to-file.ts';
 import { businessFor } from '../../domain/setup/business-for.ts';
 import { storedTargets } from '../../domain/targets/stored-targets.ts';
 import { hasRealNames } from '../../domain/import/real-names.ts';
+import { isOnVmware, withoutMachines, vCentersIn } from './platform.ts';
 
 /** What a machine is. All else of its row says where and how it runs, which the option decides. */
 // prettier-ignore
@@ -188,7 +189,8 @@ const equipmentIn = ({ equipment = [], sites }: Scenario, today: Scenario): Scen
   );
 
 /** Returns the whole setup of an option. It has no options of its own. */
-export const setupOfOption = (today: Scenario, option: Scenario): Scenario | NotApplicable => {
+export const setupOfOption = (whole: Scenario, option: Scenario): Scenario | NotApplicable => {
+  const today = isOnVmware(option) ? whole : withoutMachines(whole, vCentersIn(whole));
   const own = structuredClone(ownPartOf(option));
   if (own.vms.length === 0)
     return { reason: 'The option has no virtual machine to place the others beside.' };

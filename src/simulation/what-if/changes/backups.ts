@@ -12,13 +12,14 @@ import { moneyOf } from '../../domain/business-figures/figures.ts';
 import type { Scenario, ScenarioHost } from '../../domain/scenario.ts';
 import { listed, counted } from '../../domain/text/listed.ts';
 import { freeName } from '../../domain/setup/free-name.ts';
-import { can } from '../../domain/versions/versions.ts';
+import { can, newestVersionOf } from '../../domain/versions/versions.ts';
 import { withServices } from '../../domain/failures/rows.ts';
 import type { ProtectionKind } from '../../domain/replay/changes.ts';
 import { DEFAULT_RECOVERY_MINUTES } from '../../domain/backup/equipment.ts';
 import { replicateToHost } from './replica-site.ts';
 import { MAX_RECOVERY_POINTS } from '../../domain/replica/replica.ts';
 import { mapValues } from '../../domain/actions/field.ts';
+import { ROTATED_DISKS } from '../../domain/backup/store-kinds.ts';
 
 const LOG_MINUTES = 15;
 /** With this many weekly points, a store reaches back a month without keeping every point. */
@@ -50,6 +51,17 @@ const SETTINGS = {
     const names = changeStores(draft, (store) => isShort(store) && { keepWeekly });
     return names && `keeping ${keepWeekly} weekly points in ${names}`;
   },
+  frequentTapes: (draft: Scenario) => {
+    const isNightly = ({ protection, everyHours = 24 }: ScenarioStore) =>
+      protection === 'offline' && everyHours > TAPES.everyHours && everyHours <= 24;
+    const names = changeStores(
+      draft,
+      (it) =>
+        isEarly(draft) &&
+        isNightly(it) && { everyHours: TAPES.everyHours, keepDays: keepDaysOf(it), keep: undefined },
+    );
+    return names && `two backups a day to ${names}`;
+  },
   logs: (draft: Scenario) => {
     const databases = draft.vms.flatMap((vm) => (vm.app === 'sql-server' && holdsData(vm) ? vm.name : []));
     const logged = new Set<string>();
@@ -63,17 +75,19 @@ const SETTINGS = {
   },
   // Over the line to a store outside, machines would be too slow to work with.
   runMachines: (draft: Scenario) => {
+    if (isEarly(draft)) return '';
     const names = changeStores(draft, (it) => !it.runsMachines && !it.outside && { runsMachines: 'onHosts' });
     return names && `letting ${names} run machines from backups`;
   },
 };
 
-export const ROTATED_DISKS = 7;
 const SPARE_MINUTES = 180;
+/** Written at noon and at night, so that losing the tape in the drive costs no more than a day. */
+const TAPES = { protection: 'offline', everyHours: 12, keepDays: 28 } as const;
 /** As Azure Site Recovery by default. */
 const PROVIDER = { everyHours: 0.25, keepDays: 1, runsMachines: 'atProvider' } as const;
 
-const mainSiteOf = ({ hosts, vms }: Scenario): string | undefined => {
+export const mainSiteOf = ({ hosts, vms }: Scenario): string | undefined => {
   const siteOf = new Map(hosts.map(({ name, site }) => [name, site]));
   return [...Map.groupBy(vms, ({ on }) => siteOf.get(on))]
     .sort(([, a], [, b]) => b.length - a.length)
@@ -112,30 +126,20 @@ const machinesByNeed = (setup: Scenario): string[] => [
   ]),
 ];
 
-/** What a change did. `spares` counts them, and `room` is what a host needed for its replicas, with its earlier edition. */
-export type Protection = {
-  title: string;
-  spares?: number;
-  room?: { host: ScenarioHost; memoryMB: number; diskMB: number };
-};
+/** In 2008, no store runs machines or is immutable, and there is no cloud. */
+const isEarly = ({ clusters, hosts }: Scenario): boolean =>
+  !can(newestVersionOf([...clusters, ...hosts]), 'laterHardware');
 
-const setting =
-  (kind: keyof typeof SETTINGS) =>
-  (draft: Scenario): Protection | null => {
-    const title = SETTINGS[kind](draft);
-    return title ? { title } : null;
-  };
-
-/** Each changes the draft, or returns null if it does not apply. */
-export const PROTECTIONS: Record<ProtectionKind, (draft: Scenario) => Protection | null> = {
-  keepLonger: setting('keepLonger'),
-  logs: setting('logs'),
-  runMachines: setting('runMachines'),
+/** Each changes the draft and returns its title, which is empty if it does not apply. */
+export const PROTECTIONS: Record<ProtectionKind, (draft: Scenario) => string> = {
+  ...SETTINGS,
   cloud: (draft) => {
+    if (isEarly(draft)) return '';
     addStore(draft, { name: 'Immutable cloud', outside: true, ...CLOUD_STORE });
-    return { title: 'an immutable cloud backup' };
+    return 'an immutable cloud backup';
   },
   immutableServer: (draft) => {
+    if (isEarly(draft)) return '';
     const site = otherSiteOf(draft) ?? mainSiteOf(draft);
     addStore(draft, {
       name: 'Immutable server',
@@ -145,11 +149,12 @@ export const PROTECTIONS: Record<ProtectionKind, (draft: Scenario) => Protection
       logs: storesOf(draft).find(({ logs }) => logs)?.logs,
       ...(site ? { site } : { outside: false }),
     });
-    return { title: `an immutable server${site ? ` in ${site}` : ''} that runs machines` };
+    return `an immutable server${site ? ` in ${site}` : ''} that runs machines`;
   },
   provider: (draft) => {
+    if (isEarly(draft)) return '';
     addStore(draft, { name: 'Provider', outside: true, ...PROVIDER });
-    return { title: 'a provider that runs the machines' };
+    return 'a provider that runs the machines';
   },
   spares: ({ equipment = [] }) => {
     const slow = equipment.filter(
@@ -158,34 +163,36 @@ export const PROTECTIONS: Record<ProtectionKind, (draft: Scenario) => Protection
     );
     for (const it of slow) it.recoveryMinutes = SPARE_MINUTES;
     const names = listed(slow.map(({ name }) => name));
-    return names ? { title: `a spare for ${names}, kept off site`, spares: slow.length } : null;
+    return names && `a spare for ${names}, kept off site`;
   },
   rotatedDisks: (draft) => {
-    addStore(draft, { name: 'Rotated disks', outside: true, protection: 'offline', keepDays: ROTATED_DISKS });
-    return { title: 'rotated disks, kept off site' };
+    const store = isEarly(draft)
+      ? { name: 'Tapes', ...TAPES }
+      : { name: 'Rotated disks', keepDays: ROTATED_DISKS };
+    addStore(draft, { outside: true, protection: 'offline', ...store });
+    return `${store.name.toLowerCase()}, kept off site`;
   },
   secondNas: (draft) => {
     const site = otherSiteOf(draft);
-    if (!site) return null;
+    if (!site) return '';
     addStore(draft, { name: 'Remote NAS', site, keepDays: DEFAULT_STORE.keepDays });
-    return { title: `a NAS in ${site}` };
+    return `a NAS in ${site}`;
   },
   replicas: (draft) => {
     const host = singleHostsOf(draft).at(0);
     const added = host && replicateToHost(draft, host, machinesByNeed(draft));
-    if (!added) return null;
-    const room = { host: { ...host }, memoryMB: added.memoryMB, diskMB: added.diskMB };
+    if (!added) return '';
     host.edition = 'Datacenter';
-    return { title: `room for ${counted(added.vms.length, 'replica')} on ${host.name}`, room };
+    return `room for ${counted(added.length, 'replica')} on ${host.name}`;
   },
   leaveDomain: (draft) => {
     const replicasOn = ({ name }: ScenarioHost) =>
       draft.vms.flatMap(({ replica }) => (replica?.to === name ? replica : []));
     const host = singleHostsOf(draft).find((it) => it.inDomain !== false && replicasOn(it).length > 0);
-    if (!host) return null;
+    if (!host) return '';
     host.inDomain = false;
     for (const replica of replicasOn(host)) replica.recoveryPoints = MAX_RECOVERY_POINTS;
-    return { title: `${host.name} outside the domain, with ${MAX_RECOVERY_POINTS} recovery points` };
+    return `${host.name} outside the domain, with ${MAX_RECOVERY_POINTS} recovery points`;
   },
 };
 

@@ -87,6 +87,7 @@ export const DATACENTER_EDITS: ScenarioEdits<null> = {
       }
   },
   replicaSite,
+  standbyHost: replicaSite,
   ...COPY_EDITS,
   moreEsxMemory: ({ hosts }) => {
     if (!hosts.some(({ esx }) => esx)) return 'This datacenter has no ESX host.';

@@ -1,4 +1,4 @@
-/** A further site, with as few hosts as can run the replicas of all virtual machines that have none yet. */
+/** A further site or standby hosts, with as few hosts as can run the replicas of all virtual machines that have none yet. */
 import type { ClusterOs } from '../../domain/versions/cluster-os.ts';
 import { HOST_RESERVE_MB, vmMemoryMB } from '../../domain/hosts/memory.ts';
 import { threadsFor, TYPICAL_THREADS } from '../../domain/hosts/proposed-processors.ts';
@@ -11,20 +11,32 @@ import { can } from '../../domain/versions/versions.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 import { freeName } from '../../domain/setup/free-name.ts';
 import type { ScenarioEdit } from './edit.ts';
-import { MAX_MEMORY_SHARE, plannedMB, TYPICAL_MEMORY_GB } from '../../domain/hosts/proposed-memory.ts';
+import {
+  MAX_MEMORY_SHARE,
+  plannedMB,
+  TYPICAL_MEMORY_GB,
+  growthScaleOf,
+} from '../../domain/hosts/proposed-memory.ts';
 import { hardwareOffersFor } from '../../domain/new-datacenter/offers.ts';
 import { addReplicaHost, addScenarioSite } from './replicas.ts';
 import { ADDED_CONTROLLERS } from '../../engine/build/servers.ts';
+import { moneyOf } from '../../domain/business-figures/figures.ts';
 
 /** A present host can get twice its memory. Disks get a tenth to spare. */
 const MAX_MEMORY_FACTOR = 2;
 const SPARE = 1.1;
 const STEP_MB = 8 * 1_024;
 
-type Primary = { vm: ScenarioVm; host: ScenarioHost; os: ClusterOs | undefined; ramMB: number };
+type Primary = {
+  vm: ScenarioVm;
+  host: ScenarioHost;
+  os: ClusterOs | undefined;
+  ramMB: number;
+  scale: number;
+};
 
-const primariesIn = ({ vms, hosts, clusters, guestClusters = [], evidence }: Scenario): Primary[] => {
-  const waiting = vmsLackingCapacity(evidence);
+const primariesIn = ({ vms, hosts, clusters, guestClusters = [], evidence, money }: Scenario): Primary[] => {
+  const [waiting, scale] = [vmsLackingCapacity(evidence), growthScaleOf(moneyOf(money))];
   const members = new Set(guestClusters.flatMap((it) => it.members));
   const byName = new Map(hosts.map((host) => [host.name, host]));
   return vms.flatMap((vm) => {
@@ -33,15 +45,15 @@ const primariesIn = ({ vms, hosts, clusters, guestClusters = [], evidence }: Sce
     const isUnfit = members.has(vm.name) || vm.disks?.some(({ type }) => type === 'pass-through');
     // A machine that is off needs no memory there.
     const ramMB = vm.state === 'running' || waiting.has(vm.name) ? plannedMB(vm) : 0;
-    return vm.replica || isUnfit || host.esx || !can(os, 'replica') ? [] : { vm, host, os, ramMB };
+    return vm.replica || isUnfit || host.esx || !can(os, 'replica') ? [] : { vm, host, os, ramMB, scale };
   });
 };
 
 const memoryOf = (some: readonly Primary[]): number =>
-  sumOf(some, ({ ramMB }) => ramMB && vmMemoryMB(ramMB)) / MAX_MEMORY_SHARE;
+  sumOf(some, ({ ramMB, scale }) => ramMB && scale * vmMemoryMB(ramMB)) / MAX_MEMORY_SHARE;
 
-const loadOf = ({ vm: { app, load, vcpus } }: Primary): number =>
-  load?.processors ?? (vcpus * (load?.cpuPercent ?? PROFILES[app].cpuPercent)) / 100;
+const loadOf = ({ vm: { app, load, vcpus }, scale }: Primary): number =>
+  scale * (load?.processors ?? (vcpus * (load?.cpuPercent ?? PROFILES[app].cpuPercent)) / 100);
 
 const threadsPerCpu = ({ cpu }: ScenarioHost): number => 2 / (cpu.threadsPerCore ?? 2);
 
@@ -128,12 +140,12 @@ const disksIn = ({ assumptions }: Scenario) => ({
 
 /**
  * Gives an existing single host replicas, with the memory and the disks for them. It takes the `wanted` machines in
- * their order, as far as its processors carry them. Returns what was added.
+ * their order, as far as its processors carry them. Returns those machines.
  */
 export const replicateToHost = (scenario: Scenario, host: ScenarioHost, wanted: readonly string[]) => {
   const own = scenario.vms
     .filter(({ on, replica }) => on === host.name || replica?.to === host.name)
-    .map((vm) => ({ vm, host, os: host.os, ramMB: vm.state === 'running' ? plannedMB(vm) : 0 }));
+    .map((vm) => ({ vm, host, os: host.os, ramMB: vm.state === 'running' ? plannedMB(vm) : 0, scale: 1 }));
   const others = primariesIn(scenario).filter((it) => it.host !== host && it.os === host.os);
   const byName = new Map(others.map((it) => [it.vm.name, it]));
   const maxMB = Math.max(host.ramMB, 1_024 * hardwareOffersFor(host.os!).memoryGB.at(-1)!);
@@ -157,18 +169,22 @@ export const replicateToHost = (scenario: Scenario, host: ScenarioHost, wanted: 
         frequencySeconds: present.frequencySeconds,
         recoveryPoints: present.recoveryPoints,
       });
-  return { vms, memoryMB, diskMB: disksIn(scenario).spaceOf(vms) };
+  return vms;
 };
 
-export const replicaSite: ScenarioEdit<Scenario> = (scenario, _, { original }) => {
+/** The hosts of a `standbyHost` stand beside the present ones. */
+export const replicaSite: ScenarioEdit<Scenario> = (scenario, _, { original, kind }) => {
   const all = primariesIn(scenario);
   if (all.length === 0)
     return 'No virtual machine can get a replica. Hyper-V Replica needs Windows Server 2012 R2 or later.';
-  const site = addScenarioSite(
-    scenario,
-    all.map(({ host }) => host),
-    { site: 'Replica site', directory: ADDED_CONTROLLERS.replicaSite },
-  );
+  const site =
+    kind === 'standbyHost'
+      ? all[0].host.site
+      : addScenarioSite(
+          scenario,
+          all.map(({ host }) => host),
+          { site: 'Replica site', directory: ADDED_CONTROLLERS.replicaSite },
+        );
   const shares = sharesOf(all, Boolean(scenario.customers) || original.hosts.length > scenario.hosts.length);
   for (const { like, own } of shares) {
     // A load that follows the customers can outgrow what the file says.
@@ -181,7 +197,8 @@ export const replicaSite: ScenarioEdit<Scenario> = (scenario, _, { original }) =
         !scenario.hosts.some(({ name }) => name === it.name),
     );
     const { model, install, cpu } = spare ?? like.host;
-    const name = spare?.name ?? freeName('HVREPLICA01', scenario.hosts);
+    const name =
+      spare?.name ?? freeName(kind === 'standbyHost' ? 'HVSTANDBY01' : 'HVREPLICA01', scenario.hosts);
     const host: ScenarioHost = {
       name,
       site,

@@ -1,4 +1,4 @@
-/** Builds a further site, and the replicas on a host. Both the fix "replica site" and the new designs of Cost use this. */
+/** Builds a further site, and the replicas on a host. Both the fix "replica site" and the new designs of Options use this. */
 import { FREQUENCIES, DEFAULT_REPLICA } from '../../domain/replica/replica.ts';
 import type {
   Scenario,
@@ -16,8 +16,8 @@ import { sumOf } from '../../../lib/format/numbers.ts';
 import { freeName } from '../../domain/setup/free-name.ts';
 
 /**
- * Adds a site with a domain controller and links to the sites of the hosts `from`, and returns its name. A datacenter
- * without sites becomes the first site.
+ * Returns a site for the copies of the hosts `from`, with links to their sites and a domain controller. That is the present
+ * site with the fastest link, or else a new one. A datacenter without sites becomes the first site.
  */
 export const addScenarioSite = (
   scenario: Scenario,
@@ -32,12 +32,19 @@ export const addScenarioSite = (
     for (const store of scenario.backupStores ?? [])
       if (store.outside === false) Object.assign(store, { site: firstSite, outside: undefined });
   }
-  const site = freeName(names.site, scenario.sites);
-  scenario.sites.push({ name: site, fileServers: [] });
-  const links = (scenario.siteLinks ??= []);
+  const [links, homes] = [(scenario.siteLinks ??= []), new Set(from.map((host) => host.site!))];
+  const linkOf = (...ends: string[]) => links.find(({ between }) => ends.every((it) => between.includes(it)));
+  const speedOf = ({ name }: { name: string }) =>
+    Math.min(...Array.from(homes, (home) => linkOf(home, name)?.mbits ?? 0));
+  const present = scenario.sites
+    .filter(({ name }) => !homes.has(name))
+    .sort((a, b) => speedOf(b) - speedOf(a))
+    .at(0);
+  const site = present?.name ?? freeName(names.site, scenario.sites);
+  if (!present) scenario.sites.push({ name: site, fileServers: [] });
   // The rate of disk changes peaks well above its average, so the link needs headroom.
   const peakMbits = (3 * 8 * sumOf(scenario.vms, ({ changesMBPerHour = 0 }) => changesMBPerHour)) / 3_600;
-  for (const other of new Set(from.map((host) => host.site!)))
+  for (const other of [...homes].filter((home) => !linkOf(home, site)))
     links.push({
       name: freeName('WAN', links),
       between: [other, site],
@@ -45,7 +52,7 @@ export const addScenarioSite = (
       km,
     });
   // A domain controller without a site survives the loss of any site.
-  if (outside.every((it) => it.site !== undefined)) {
+  if (outside.every((it) => it.site !== undefined && it.site !== site)) {
     const name = freeName(names.directory, [...scenario.hosts, ...scenario.servers]);
     scenario.servers.push({ name, roles: ['directory', 'dns'], site, vm: null, reachableAtMs: 0 });
   }

@@ -1,7 +1,5 @@
 /** The panes that simulate copies of the datacenter or navigate its history. */
 import { Compare, ProvedAdvice } from '../../../app/dialogs/compare.tsx';
-import { Cost } from '../../../plan/pages/cost.tsx';
-import { DecisionView } from '../../../plan/pages/decision.tsx';
 import { RisksInReport, Risks } from '../../../plan/pages/risks.tsx';
 import type { PlayYears } from '../../../plan/years/model/forecast.ts';
 import { readPresentStatus } from '../../../console/features/overview/present.ts';
@@ -14,6 +12,8 @@ import { YearsAhead } from '../../../plan/years/views/years-ahead.tsx';
 import { playYears } from '../../../plan/years/worker/client.ts';
 import { startWhatIf } from '../../../simulation/what-if/client.ts';
 import { AROUND, nothing, type Pane } from './pane.ts';
+import { Options } from '../../../plan/pages/options.tsx';
+import { ProposalInReport } from '../../../plan/pages/proposal.tsx';
 
 /** Links are stubbed: a real one is compressed in another thread, which these tests cannot wait for. */
 const REPORT_TOOLS = {
@@ -41,10 +41,10 @@ export const PLAYING_PANES: Record<string, Pane> = {
     />
   ),
   'incident-report': () => <ReportDialog {...AROUND} tools={REPORT_TOOLS} draw={nothing} />,
-  cost: (_, __, files) => <Cost {...AROUND} files={files} />,
+  cost: (_, __, files) => <Options {...AROUND} files={files} />,
   risks: (_, __, files) => <Risks {...AROUND} files={files} />,
   'risks-paper': () => <RisksInReport {...AROUND} />,
-  'decision-paper': (_, __, files) => <DecisionView files={files} {...AROUND} />,
+  'decision-paper': (_, __, files) => <ProposalInReport files={files} {...AROUND} />,
   years: () => <YearsAhead play={playFewYears} />,
   timeline: () => <TimeStrip {...AROUND} isOpen undo={{ id: 'undo', label: 'Undo', run: nothing }} />,
   branches: () => <BranchesDialog {...AROUND} />,

@@ -1,9 +1,8 @@
 /**
  * Checks that the worst case of each kind in All failures is what Watch it plays, and that a fix's price is the difference
- * in Cost once it is applied. Both need a whole analysis, so each runs on only some histories.
+ * in Options once it is applied. Both need a whole analysis, so each runs on only some histories.
  */
 import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
-import type { DesignTable } from '../../../plan/options/model/table.ts';
 import { stopOf } from '../../../simulation/domain/outages/freezes.ts';
 import { MINUTE, SECOND } from '../../../simulation/domain/units.ts';
 import { type CaseCell, type RisksJob, caseLossOf, CASE_KINDS } from '../../../plan/risks/model/analysis.ts';
@@ -15,17 +14,19 @@ import type { Dice } from '../../../simulation/engine/testing/dice.ts';
 import type { History } from '../../../simulation/engine/testing/random-history.ts';
 import { membersOf } from '../../../plan/risks/views/marked-map/members.ts';
 import { consoleOf } from '../../../console/view-models/testing/datacenter.ts';
-import { DesignComparison } from '../../../plan/options/worker/table.ts';
 import { appliedWorld } from '../../../plan/risks/worker/applied/answer.ts';
 import { savedOf } from '../../../plan/risks/worker/job.ts';
 import { openForAnalysis, openForCases } from '../../../plan/risks/worker/open.ts';
-import { pricesOf } from '../../../plan/options/worker/fix-prices/answer.ts';
+import { pricesOf } from '../../../plan/risks/worker/prices.ts';
 import { analyze } from '../../../plan/risks/worker/testing/analyze.ts';
 import { watchFailure } from '../../../plan/risks/worker/watch/tasks.ts';
 import type { ReplayRun } from '../../../simulation/what-if/replay.ts';
 import { finished } from '../../../simulation/what-if/testing/histories.ts';
 import { met, skipped } from '../counts.ts';
 import { worstCaseOf } from '../../../plan/risks/model/worst-case.ts';
+import { Variants } from '../../../plan/risks/worker/variants.ts';
+import { versionIn } from '../../../simulation/engine/business/figures/figures.ts';
+import { worldOfSetup, Biller } from '../../../plan/bill/worker/biller.ts';
 
 /** Larger datacenters have hundreds of failure pairs, so they get only single failures. */
 const MAX_HOSTS = 5;
@@ -123,15 +124,17 @@ export const untruePrice = (history: History, dice: Dice): string[] => {
   const candidate = dice.pick(candidates);
   const made = appliedWorld(openForAnalysis(job.saved), candidate);
   if ('reason' in made) return [`price: a tested fix cannot be applied. ${made.reason}`];
-  const [before, after] = [job, { saved: savedOf(made.scenario, made.world, []) }].map(
-    (it) => DesignComparison.of(it)?.table,
-  );
-  if (before?.os !== after?.os) return skipped('another version can have another price list');
-  const [value] = pricesOf({ job, trials: [candidate] });
-  const said = JSON.stringify(value && value.price);
-  const totalOf = ({ designs }: DesignTable) => designs[0].bills.bought.total;
-  const shown = JSON.stringify(before && after ? totalOf(after) - totalOf(before) : null);
-  return said === shown ? [] : [`price: ${JSON.stringify(candidate)} costs ${said}, and Cost shows ${shown}`];
+  const { setup } = new Variants(openForAnalysis(job.saved));
+  if (versionIn(worldOfSetup(setup)) !== versionIn(made.world))
+    return skipped('another version can have another price list');
+  const [before, after] = [setup, made.scenario].map((it) => {
+    const biller = new Biller({ ...it, alreadyOwned: false });
+    return biller.billOf(biller.today).total;
+  });
+  const [value] = pricesOf({ job, trials: [candidate], alreadyOwned: false });
+  return value === null || value.price === after - before
+    ? []
+    : [`price: ${JSON.stringify(candidate)} costs ${value.price}, and Options shows ${after - before}`];
 };
 
 /** Returns the same history in an imported datacenter, with some questions open and some answered. */

@@ -1,6 +1,5 @@
-/** What Cost asks about an import: the facts for which another answer changes the recommendation or its price. */
+/** What Options asks about an import: the facts for which another answer changes the recommendation or its price. */
 import type { Watch } from '../../../../lib/watch.ts';
-import type { ColumnKey, Requirements } from '../recommend.ts';
 import type { RisksJob } from '../../../risks/model/analysis.ts';
 import type {
   Answer,
@@ -10,11 +9,12 @@ import type {
   OpenFact,
   OptionFact,
 } from '../../../inventory-facts/model/fact.ts';
+import type { OptionComparison } from '../comparison.ts';
 
 /** What an answer does, compared with the table as it is now. */
 export type Effect = {
-  /** The column that is then recommended, and its price. Null if no design then meets the targets. */
-  recommended: { key: ColumnKey; name: string; total: number } | null;
+  /** The option that is then recommended or closest, and its price. */
+  recommended: { key: string; name: string; total: number } | null;
   /** Whether another column is then recommended, or none. */
   changesDesign: boolean;
   /** To show beside the answer: "adds nothing", "adds $7,350", "moving costs less". */
@@ -52,26 +52,31 @@ export type PriceRange = { low: number; high: number };
 export type Condition = { fact: OpenFact; text: string };
 
 /**
- * The result for one datacenter and one set of requirements. Pass it on as the `inquiry` of their `Recommendation`: the
- * verdict and the paper of an import offer a signature only once it is there, and has no questions.
+ * The result for one datacenter. Pass it on as the `inquiry` of its `OptionComparison`: the headline and
+ * the proposal of an import offer a signature only once it is there, and has no questions.
  */
 export type Inquiry = {
   /** Those that can change the design come first. An answer can bring new questions, and end others. */
   questions: CostQuestion[];
   /** Of each column. Without questions, `low` is `high`. */
-  ranges: Partial<Record<ColumnKey, PriceRange>>;
+  ranges: Partial<Record<string, PriceRange>>;
   /** The assumed facts that are not asked. */
   conditions: Condition[];
   /** Every fact that is read, or can be entered here: an `answered` one can be changed. */
   facts: Fact[];
 };
 
-/** `kept` is left out where the files are not stored. Without targets, nothing is tried, and only `facts` are listed. */
-export type InquiryJob = { job: RisksJob; requirements: Requirements; kept?: KeptImport | undefined };
+/** `kept` is left out where the files are not stored. With `onlyFacts`, nothing is tried. */
+export type InquiryJob = {
+  job: RisksJob;
+  now?: OptionComparison;
+  onlyFacts?: boolean;
+  kept?: KeptImport | undefined;
+};
 
 /**
- * Tries the answers in a worker: `findQuestions` in `plan/options/worker/client.ts`. Call it once the first prices are shown,
- * and again when the datacenter or the requirements change. `onProgress` gets a rising share from 0 to 1. Resolves to
- * null if the datacenter is no import or has no machines.
+ * Tries the answers in a worker.
+ * `onProgress` gets a rising share from 0 to 1. Resolves to
+ * null if the datacenter is no import.
  */
 export type FindQuestions = (asked: InquiryJob, watch?: Watch<number>) => Promise<Inquiry | null>;

@@ -1,5 +1,4 @@
 /** The words for what an answer does, for ranges of prices, and for conditions. */
-import type { DesignColumn, Recommendation } from '../recommend.ts';
 import { amountText } from '../../../../simulation/domain/business-figures/amount-text.ts';
 import { rowOf } from '../../../inventory-facts/model/catalog.ts';
 import {
@@ -10,23 +9,26 @@ import {
   valueText,
 } from '../../../inventory-facts/model/fact.ts';
 import type { Effect, PriceRange } from './inquiry.ts';
+import type { PlanOption } from '../option.ts';
+import { type OptionComparison, bestIn, missedBy } from '../comparison.ts';
 
-const effectText = (then: DesignColumn | null, { recommended: now, columns, currency }: Recommendation) => {
-  if (!then) return now ? 'no design meets the targets' : 'still no design';
-  const more = then.bill.total - (now?.bill.total ?? 0);
-  if (then.key === now?.key) {
-    if (more === 0) return then.design.equipment === now.design.equipment ? 'adds nothing' : 'other hosts';
-    return `${more > 0 ? 'adds' : 'saves'} ${amountText(Math.abs(more), currency)}`;
-  }
-  const turns = now && columns[0].key === 'stay' && (now.key === 'stay' || then.key === 'stay');
-  if (turns) return `${then.key === 'stay' ? 'staying' : 'moving'} costs less`;
-  return `“${then.name}” for ${amountText(then.bill.total, currency)}`;
+const effectText = (then: PlanOption | null, comparison: OptionComparison): string => {
+  const [now, { currency, renewal }] = [bestIn(comparison), comparison];
+  if (!then || !now) return then ? amountText(then.bill.total, currency) : 'no option is left';
+  if (renewal && then.isOnVmware !== now.isOnVmware)
+    return `${then.isOnVmware ? 'staying' : 'moving'} costs less`;
+  const [more, misses] = [then.bill.total - now.bill.total, missedBy(then).length - missedBy(now).length];
+  if (misses !== 0)
+    return misses > 0 ? 'misses a target' : `meets more, for ${amountText(then.bill.total, currency)}`;
+  return more === 0
+    ? 'adds nothing'
+    : `${more > 0 ? 'adds' : 'saves'} ${amountText(Math.abs(more), currency)}`;
 };
 
-/** `then`: the column that is recommended with the answer. */
-export const effectOf = (then: DesignColumn | null, now: Recommendation): Effect => ({
+/** `then`: the option that is best with the answer. */
+export const effectOf = (then: PlanOption | null, now: OptionComparison): Effect => ({
   recommended: then && { key: then.key, name: then.name, total: then.bill.total },
-  changesDesign: then?.key !== now.recommended?.key,
+  changesDesign: then?.key !== bestIn(now)?.key,
   text: effectText(then, now),
 });
 

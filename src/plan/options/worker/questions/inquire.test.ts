@@ -1,7 +1,5 @@
-/** Cost asks only what decides, and everything that it asks can be entered. */
+/** Options asks only what decides, and everything that it asks can be entered. */
 import { describe, expect, it } from 'vitest';
-import { PRESETS } from '../../../../simulation/domain/targets/targets.ts';
-import { decisionOf, costVerdictOf } from '../../model/text.ts';
 import { ASSUMPTION_TOPICS } from '../../../../simulation/domain/import/assumptions.ts';
 import { FACTS, type FactRow } from '../../../inventory-facts/model/catalog.ts';
 import { answerIn, type Answers } from '../../../inventory-facts/model/fact.ts';
@@ -10,21 +8,24 @@ import type { Scenario } from '../../../../simulation/domain/scenario.ts';
 import { savedAtStart } from '../../../risks/worker/job.ts';
 import { openForAnalysis } from '../../../risks/worker/open.ts';
 import { designOf, withApplied } from '../../../risks/worker/testing/inventories.ts';
-import { findQuestions } from '../client.ts';
 import {
   askedAbout,
   askedKeys,
   hostRows,
   machineRows,
-  orderIn,
-  proposalFor,
   sheetOf,
   WIRING,
   withQuestions,
+  withPreset,
+  optionsOf,
 } from '../testing/exports.ts';
 import { AnsweredImport, withAnswers } from './answered.ts';
 import { decidingAmong } from './deciding.ts';
 import { answerableWithoutFiles } from './without-files.ts';
+import { askFacts } from '../client.ts';
+import { bestIn, findOutFor } from '../../model/comparison.ts';
+import { optionsLeadOf } from '../../model/text.ts';
+import { memoryIn } from '../testing/tables.ts';
 
 /** Two hosts with 32 cores each, for which Windows costs a little less than VMware. */
 const PAIR = [machineRows(8, 2), hostRows(2, { '# CPU': 2, '# Cores': 32, 'CPU usage %': 10 })].map(sheetOf);
@@ -63,23 +64,25 @@ describe('given an export without the wiring', () => {
   it('when the page asks with its files, then each answer states its true price, and progress rises', async () => {
     const [{ scenario }, shares] = [await designOf(PAIR), [] as number[]];
     const sources = PAIR.map((text, i) => ({ name: `${i}.csv`, content: new Blob([text]) }));
-    const { questions, conditions, ranges, facts } = (await findQuestions(
-      {
-        job: { saved: savedAtStart(scenario) },
-        requirements: { targets: PRESETS.standard.targets, alreadyOwned: true },
-        kept: { sources, choices: { answers: {}, leftOut: [] } },
-      },
+    const { questions, conditions, ranges, facts } = (await askFacts(
+      'findQuestions',
+      [
+        {
+          job: { saved: savedAtStart(withPreset(scenario)) },
+          kept: { sources, choices: { answers: {}, leftOut: [] } },
+        },
+      ],
       { onProgress: (share) => shares.push(share), signal: new AbortController().signal },
     ))!;
     const totalWith = async (answers: Answers) =>
-      (await proposalFor((await designOf(PAIR, answers)).scenario)).recommended!.bill.total;
+      bestIn(optionsOf((await designOf(PAIR, answers)).scenario))!.bill.total;
     const [low, one] = [await totalWith({}), await totalWith({ switches: 'one' })];
     const { answers } = questions.find(({ fact }) => fact.key === 'switches') as OptionQuestion;
     expect(answers.map(({ label, effect }) => [label, effect!.text])).toEqual([
       ['Yes', 'adds nothing'],
       ['No', `adds $${(one - low).toLocaleString('en-US')}`],
     ]);
-    const { key } = (await proposalFor(scenario)).recommended!;
+    const { key } = bestIn(optionsOf(scenario))!;
     expect(ranges[key]).toEqual({ low, high: await totalWith({ switches: 'one', paths: 'one' }) });
     expect(conditions.map(({ fact }) => fact.key)).toEqual(expect.arrayContaining(['one-array', 'ha']));
     expect(facts).toContainEqual(expect.objectContaining({ key: 'memory', origin: 'read' }));
@@ -93,15 +96,15 @@ describe('given an export without the wiring', () => {
       'one-array': 'no',
       'one-site': 'yes',
     });
-    const single = await proposalFor((await designOf(PAIR, WIRING)).scenario);
-    expect(decisionOf(mirrored)).toMatchObject({
-      findOut: [],
-      headline: expect.stringMatching(/^Move our 8/) as string,
-    });
+    const single = optionsOf((await designOf(PAIR, WIRING)).scenario);
+    expect([findOutFor(mirrored.recommended!, mirrored), mirrored.recommended!.isOnVmware]).toEqual([
+      [],
+      false,
+    ]);
     expect(mirrored.recommended!.bill).toEqual(single.recommended!.bill);
   });
 
-  it('when Risks has answered No, then Cost shows that answer, and can change it', async () => {
+  it('when Risks has answered No, then Options shows that answer, and can change it', async () => {
     const { scenario, inventory } = await designOf(PAIR);
     const fixes = [{ kind: 'answer', assumption: { topic: 'switches' }, isYes: false } as const];
     const before = withApplied(scenario, { repairs: false, changes: [], fixes }).scenario;
@@ -126,14 +129,17 @@ describe('given hosts whose memory in use is not in the files', () => {
   it('when it decides, then it is asked with its tipping point, and its answer ends the questions', async () => {
     const open = await askedAbout(OVERCOMMITTED, WIRING, wishes);
     expect(askedKeys(open).toSorted()).toEqual(['memory-use cluster Main', 'renewal']);
-    expect(costVerdictOf(open).headline).toMatch(/^So far, staying on VMware costs least/);
+    expect(optionsLeadOf(open).headline).toMatch(/^So far, /);
     expect(open.inquiry!.questions.find(({ fact }) => fact.key !== 'renewal')).toMatchObject({
       fact: { suggestion: Math.ceil((100 * 600) / 768) },
       tipping: { text: expect.stringMatching(/^At \d+\s%: saves \$/) as string },
     });
     const { scenario } = await designOf(OVERCOMMITTED, { ...WIRING, 'memory-use cluster Main': 40 });
     const signed = await withQuestions(await answered(scenario, { renewal: 14_000 }), wishes);
-    expect([decisionOf(signed)!.findOut, signed.recommended!.design.source.kind]).toEqual([[], 'open']);
+    expect([findOutFor(signed.recommended!, signed), memoryIn(signed.recommended!.setup)]).toEqual([
+      [],
+      [256, 256, 256],
+    ]);
   });
 
   it('when the files are gone, then the same answers give the same price', async () => {
@@ -151,19 +157,8 @@ describe('given hosts whose memory in use is not in the files', () => {
       await answered(scenario, { ...given, 'memory-use': 40 }),
       (await designOf(OVERCOMMITTED, { ...given, 'memory-use cluster Main': 40 })).scenario,
     ];
-    expect((await proposalFor(without, wishes)).recommended!.bill.total).toBe(
-      (await proposalFor(again, wishes)).recommended!.bill.total,
-    );
+    expect(bestIn(optionsOf(without, wishes))!.bill.total).toBe(bestIn(optionsOf(again, wishes))!.bill.total);
   });
-});
-
-it('given hosts in several sites and a target for the loss of one, then the paper can be signed', async () => {
-  const { scenario } = await designOf(PAIR, { ...WIRING, 'one-site': 'no' });
-  const result = await proposalFor(scenario, { targets: PRESETS.critical.targets });
-  const { yours, recommended } = result;
-  expect(orderIn(result).join()).toMatch(/a replica site with .*, besides our present sites/);
-  expect(yours.cells.site).toMatchObject({ status: 'unknown', note: 'as one site' });
-  expect(recommended!.design.caveats.join()).toMatch(/Replicating between our present sites is not tested/);
 });
 
 it('given a doubt that leaves the loss of a host unknown, when it is cleared with or without the files, then it is gone', async () => {

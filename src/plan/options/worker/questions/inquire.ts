@@ -1,5 +1,4 @@
-/** Turns the facts of an import into Cost's questions, the ranges of its prices, and the conditions of its paper. */
-import type { Recommendation, Requirements } from '../../model/recommend.ts';
+/** Turns the facts of an import into the questions of Options, the ranges of its prices, and the conditions of its paper. */
 import { sentences } from '../../../../simulation/domain/diagnosis/wording.ts';
 import { rowOf } from '../../../inventory-facts/model/catalog.ts';
 import type {
@@ -26,18 +25,23 @@ import {
   extremeOf,
 } from './deciding.ts';
 import { aboutRenewal, renewalIn } from './renewal.ts';
-import { orderOf, Trials } from './trials.ts';
+import { orderOf, Trials, type Overrides } from './trials.ts';
+import { type OptionComparison, bestIn } from '../../model/comparison.ts';
+import { findingsOf } from '../../../../simulation/domain/import/findings.ts';
+import { setupOf } from '../../../../simulation/replay/setup/setup-of.ts';
 
-type Context = { now: Recommendation; trials: Trials; imported: AnsweredImport };
+type Context = { now: OptionComparison; trials: Trials; imported: AnsweredImport };
 
 const assumedIn = (facts: readonly Fact[]): OpenFact[] =>
   facts.flatMap((it) => (it.origin === 'assumed' && !it.isChoice ? it : []));
 
 const changesOrder = async ({ now, trials }: Context, answers: Answers): Promise<boolean> =>
-  orderOf((await trials.with(answers))?.recommended) !== orderOf(now.recommended);
+  orderOf(await trials.with(answers)) !== orderOf(now);
 
-const effectWith = async ({ now, trials }: Context, answers: Answers): Promise<Effect> =>
-  effectOf((await trials.with(answers))?.recommended ?? null, now);
+const effectWith = async ({ now, trials }: Context, answers: Answers): Promise<Effect> => {
+  const then = await trials.with(answers);
+  return effectOf(then && bestIn(then), now);
+};
 
 /** Searches the plausible figures, from our estimate to the end at which the order is known to change. */
 const tippingOf = async (context: Context, figure: FigureFact, at: Extreme) => {
@@ -70,7 +74,7 @@ const questionOf = async (
   for (const value of fact.plausible) {
     const isAsNow = confirmsAlike && value === expectedOf(fact);
     const effect = isAsNow
-      ? effectOf(context.now.recommended, context.now)
+      ? effectOf(bestIn(context.now), context.now)
       : await effectWith(context, { [fact.key]: value });
     answers.push({ value, label: answerLabel(fact, value), effect });
   }
@@ -100,13 +104,13 @@ const effectsOf = (question: CostQuestion): Effect[] =>
   ('answers' in question ? question.answers : [question.tipping]).flatMap((it) => it?.effect ?? []);
 
 /** What may be misread comes first, because it can change all else. Then come changes of the design, then large amounts. */
-const weightOf = (question: CostQuestion, { recommended }: Recommendation): number => {
+const weightOf = (question: CostQuestion, now: OptionComparison): number => {
   const effects = effectsOf(question);
   if (question.fact.ifWrong) return Number.MAX_VALUE;
   if (effects.some(({ changesDesign }) => changesDesign)) return Number.MAX_SAFE_INTEGER;
   return Math.max(
     0,
-    ...effects.map((it) => Math.abs((it.recommended?.total ?? 0) - (recommended?.bill.total ?? 0))),
+    ...effects.map((it) => Math.abs((it.recommended?.total ?? 0) - (bestIn(now)?.bill.total ?? 0))),
   );
 };
 
@@ -146,8 +150,8 @@ const rangeOf = (totals: readonly number[]): PriceRange => ({
 });
 
 const rangesOf = (
-  now: Recommendation,
-  extremes: readonly Recommendation[],
+  now: OptionComparison,
+  extremes: readonly OptionComparison[],
   questions: readonly CostQuestion[],
 ) => {
   const results = [now, ...extremes];
@@ -155,11 +159,11 @@ const rangesOf = (
     .flatMap((it) => ('answers' in it ? effectsOf(it) : []))
     .flatMap((it) => it.recommended ?? []);
   const all = [
-    ...results.flatMap(({ columns }) => columns).map(({ key, bill }) => ({ key, total: bill.total })),
+    ...results.flatMap(({ options }) => options).map(({ key, bill }) => ({ key, total: bill.total })),
     ...ofAnswers,
   ];
   return Object.fromEntries(
-    now.columns.map(({ key }) => [key, rangeOf(all.flatMap((it) => (it.key === key ? it.total : [])))]),
+    now.options.map(({ key }) => [key, rangeOf(all.flatMap((it) => (it.key === key ? it.total : [])))]),
   );
 };
 
@@ -169,7 +173,7 @@ const inquiryIn = async (context: Context): Promise<Inquiry> => {
   const { now, trials, imported } = context;
   const facts = imported.factsWith();
   // What the import has invented is not owned, so nothing depends on its wiring.
-  const isMoot = ({ key }: OpenFact) => now.yours.design.isProposed && rowOf(key)?.isOfHardware === true;
+  const isMoot = ({ key }: OpenFact) => now.isAssumed && rowOf(key)?.isOfHardware === true;
   const assumed = assumedIn(facts);
   const [untried, open] = [true, false].map((is) => assumed.filter(({ ifWrong }) => Boolean(ifWrong) === is));
   const deciding = await decidingAmong(open, {
@@ -180,10 +184,10 @@ const inquiryIn = async (context: Context): Promise<Inquiry> => {
   const confirmsAlike = same(confirmed, {}) || !(await changesOrder(context, confirmed));
   const questions = untried.filter((it) => !isMoot(it)).map(confirmationOf);
   for (const one of deciding) questions.push(await questionOf(context, one, confirmsAlike));
-  const alike = trials.all.filter((it) => orderOf(it.recommended) === orderOf(now.recommended));
+  const alike = trials.all.filter((it) => orderOf(it) === orderOf(now));
   const extremes = [];
   for (const answers of questions.length > 0 ? extremesOf(context, assumed, questions) : [])
-    extremes.push(await trials.with(answers, now));
+    extremes.push(await trials.with(answers, true));
   const { question, condition } = aboutRenewal(now, alike);
   const unasked = open.filter(
     (candidate) => !isMoot(candidate) && !deciding.some((it) => it.fact === candidate),
@@ -210,26 +214,30 @@ const DEFAULT_TRIALS = 8;
 
 export type InquiryInput = {
   job: RisksJob;
-  requirements: Requirements;
+  overrides?: Overrides;
   origin?: ImportOrigin | undefined;
-  /** The recommendation for `job`, if it is known. */
-  now?: Recommendation;
+  /** The options of `job`, if they are known. */
+  now?: OptionComparison | undefined;
+  /** Nothing is tried. */
+  onlyFacts?: boolean;
 };
 
-/** Returns null for a datacenter that is no import, or has no machines. */
+/** Returns null for a datacenter that is no import. */
 export const inquire = async (
-  { job, requirements, origin, now: known }: InquiryInput,
+  { job, overrides = {}, origin, now: known, onlyFacts }: InquiryInput,
   onProgress: (share: number) => Promise<void> = () => Promise.resolve(),
 ): Promise<Inquiry | null> => {
-  const { history } = openForAnalysis(job.saved);
-  if (!(history.scenario.assumptions ?? history.scenario.evidence)) return null;
+  const { history, world } = openForAnalysis(job.saved);
+  if (!findingsOf(history.scenario)) return null;
   let count = 0;
   const imported = new AnsweredImport(history, origin);
-  if (!requirements.targets)
-    return { questions: [], ranges: {}, conditions: [], facts: imported.factsWith() };
-  const trials = new Trials(imported, requirements, () =>
+  if (onlyFacts) return { questions: [], ranges: {}, conditions: [], facts: imported.factsWith() };
+  const trials = new Trials(imported, overrides, () =>
     onProgress(++count / Math.max(DEFAULT_TRIALS, count + 2)),
   );
-  const now = known ?? (await trials.of(job, true));
-  return now && inquiryIn({ now, trials, imported });
+  return inquiryIn({
+    now: known ?? (await trials.of(setupOf(world, history.scenario), true)),
+    trials,
+    imported,
+  });
 };

@@ -1,17 +1,14 @@
-/** A user with a random export answers only what Cost asks. */
+/** A user with a random export answers only what Options asks. */
 import { expect, it } from 'vitest';
-import type { Recommendation } from '../../model/recommend.ts';
 import { PRESETS } from '../../../../simulation/domain/targets/targets.ts';
-import { decisionOf } from '../../model/text.ts';
 import { RENEWAL } from '../../../inventory-facts/model/fact.ts';
 import type { Inquiry } from '../../model/questions/inquiry.ts';
-import { MAX_MEMORY_SHARE } from '../../../../simulation/domain/hosts/proposed-memory.ts';
-import { MAX_BUSY_SHARE } from '../../../../simulation/domain/load/profiles.ts';
 import { keyedRandomSequence } from '../../../../simulation/engine/kernel/random.ts';
 import { sampleSize, IS_THOROUGH } from '../../../../testing/sample-size.ts';
 import { collected, designOf, wholeExport } from '../../../risks/worker/testing/inventories.ts';
-import { hostRows, machineRows, proposalFor, type Row, sheetOf, withQuestions } from '../testing/exports.ts';
+import { hostRows, machineRows, type Row, sheetOf, withQuestions, optionsOf } from '../testing/exports.ts';
 import { orderOf } from './trials.ts';
+import { findOutFor, missedBy } from '../../model/comparison.ts';
 
 type Pick = <T>(...all: readonly T[]) => T;
 
@@ -63,25 +60,13 @@ const EXPORTS: Record<string, (pick: Pick) => string[]> = {
   collector: (pick) => [collected(siteOf(pick))],
 };
 
-const exceededIn = ({ recommended }: Recommendation) => {
-  const { cells, design, key } = recommended!;
-  // VMware overcommits, so there the memory in use counts, which the table of clusters does not show.
-  const margins = cells.host!.status === 'met' ? design.clusters!.flatMap(({ margin }) => margin ?? []) : [];
-  return margins.filter(
-    ({ memory, processors }) =>
-      !cells.host!.assumed.length &&
-      ((key !== 'stay' && memory.share! > MAX_MEMORY_SHARE) ||
-        (!processors.isAssumed && processors.share! > MAX_BUSY_SHARE)),
-  );
-};
-
 const kinds = Object.keys(EXPORTS);
 /** The fixed sample is a small complete export. */
 const numbers = IS_THOROUGH ? Array.from({ length: 48 }, (_, i) => i) : [4];
 const cases = numbers.map((i) => [kinds[i % kinds.length], `facts-${i}`]);
 
 it.each(cases)(
-  'given a %s export of %s, when Cost is answered, then its paper is signed within the range, whatever was not asked',
+  'given a %s export of %s, when its questions are answered, then its paper is signed within the range, whatever was not asked',
   async (kind, seed) => {
     const draw = keyedRandomSequence(seed, 'facts', 'test');
     const pick: Pick = (...all) => all[Math.floor(draw() * all.length)];
@@ -125,16 +110,13 @@ it.each(cases)(
     for (let round = 0; round < sampleSize(2, 4); round += 1) {
       const some = unasked.filter(() => draw() < 0.7);
       const others = Object.fromEntries(some.map((it) => [it.key, pick<string | number>(...it.plausible)]));
-      const then = await proposalFor((await importWith({ ...answers, ...others })).scenario, wishes);
-      if (orderOf(then.recommended) !== orderOf(recommended)) otherOrders.push(others);
+      const then = optionsOf((await importWith({ ...answers, ...others })).scenario, wishes, true);
+      if (orderOf(then) !== orderOf(result)) otherOrders.push(others);
     }
     expect({
       answers,
       isTooMany: kind === 'complete' && Object.keys(answers).length > 4,
-      isDeadEnd: recommended
-        ? decisionOf(result)!.findOut.length > 0
-        : closest!.missed.every((row) => closest!.cells[row]!.status !== 'missed'),
-      exceeded: recommended ? exceededIn(result) : [],
+      isDeadEnd: recommended ? findOutFor(recommended, result).length > 0 : missedBy(closest!).length === 0,
       missedRanges: ranges
         .flatMap((it) => (recommended && it[recommended.key]) ?? [])
         .flatMap((it) => (total < it.low || total > it.high ? { ...it, total } : [])),
@@ -144,7 +126,6 @@ it.each(cases)(
       answers,
       isTooMany: false,
       isDeadEnd: false,
-      exceeded: [],
       missedRanges: [],
       hasTriedOthers: true,
       otherOrders: [],

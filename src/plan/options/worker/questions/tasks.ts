@@ -1,4 +1,4 @@
-/** Tries and applies the answers to an import's facts in a worker. Apart from Cost, whose first prices need no reader of inventories. */
+/** Tries and applies the answers to an import's facts in a worker. Apart from Options, whose first prices need no reader of inventories. */
 import type { Inquiry, InquiryJob } from '../../model/questions/inquiry.ts';
 import { readKept, withAnswers } from './answered.ts';
 import { inquire } from './inquire.ts';

@@ -18,7 +18,7 @@ import type { Fix } from '../../../../simulation/domain/replay/applied-change.ts
 import type { Scenario } from '../../../../simulation/domain/scenario.ts';
 import { sumOf } from '../../../../lib/format/numbers.ts';
 import { revised } from '../../../risks/worker/fixes.ts';
-import { assumptionsOf } from '../../../risks/worker/imported.ts';
+import { assumptionsOf } from '../../../../simulation/domain/import/findings.ts';
 
 const IMPORT_AGAIN = 'If not, import the files again with the right answer.';
 

@@ -1,14 +1,16 @@
 /** Small exports whose columns a test can change, and the proposal that follows from them. */
-import { orderSteps } from '../../model/order.ts';
-import type { Recommendation, Requirements } from '../../model/recommend.ts';
-import { PRESETS } from '../../../../simulation/domain/targets/targets.ts';
+import { PRESETS, type PresetName } from '../../../../simulation/domain/targets/targets.ts';
 import type { Scenario } from '../../../../simulation/domain/scenario.ts';
 import { savedAtStart } from '../../../risks/worker/job.ts';
 import { csv, designOf } from '../../../risks/worker/testing/inventories.ts';
 import { type ImportOrigin } from '../questions/answered.ts';
 import { inquire } from '../questions/inquire.ts';
-import { decide } from '../search.ts';
-import { DesignComparison } from '../table.ts';
+import { PlayCache } from '../play-cache.ts';
+import { BuildCache } from '../new-designs.ts';
+import type { StoredTargets } from '../../../../simulation/domain/targets/stored-targets.ts';
+import type { OptionComparison } from '../../model/comparison.ts';
+import { comparisonFor } from '../suggestions.ts';
+import type { PlanOption } from '../../model/option.ts';
 
 export type Row = Record<string, number | string>;
 
@@ -45,41 +47,54 @@ export const machineRows = (length: number, hosts: number, own: Row = {}): Row[]
 /** The answers to what no export shows. */
 export const WIRING = { volumes: 1, switches: 'two', paths: 'two', 'one-site': 'yes', 'one-array': 'yes' };
 
-const STANDARD = { targets: PRESETS.standard.targets, alreadyOwned: true };
+const CACHES = { cache: new PlayCache(), builds: new BuildCache() };
 
-export const proposalFor = (
-  scenario: Scenario,
-  wishes: Partial<Requirements> = {},
-): Promise<Recommendation> =>
-  decide(DesignComparison.of({ saved: savedAtStart(scenario) })!, { ...STANDARD, ...wishes });
+export const withPreset = (setup: Scenario, preset: PresetName = 'standard'): Scenario => ({
+  ...setup,
+  targets: PRESETS[preset].targets,
+});
 
-/** The proposal with its questions. Without `origin`, the files are gone. */
+/** The options of a setup with the Standard targets, unless it has its own. */
+export const optionsOf = (
+  setup: Scenario,
+  stored: StoredTargets = {},
+  onlyDeciding = false,
+): OptionComparison =>
+  comparisonFor(
+    { setup: { ...(setup.targets ? setup : withPreset(setup)), ...stored }, onlyDeciding },
+    CACHES,
+  );
+
+/** The options of an import with their questions. Without `origin`, the files are gone. */
 export const withQuestions = async (
   scenario: Scenario,
-  wishes: Partial<Requirements> = {},
+  stored: StoredTargets = {},
   origin?: ImportOrigin,
-): Promise<Recommendation> => {
-  const [now, job] = [await proposalFor(scenario, wishes), { saved: savedAtStart(scenario) }];
+): Promise<OptionComparison> => {
+  const setup = { ...withPreset(scenario), ...stored };
+  const now = optionsOf(setup);
   return {
     ...now,
-    inquiry: (await inquire({ job, requirements: { ...STANDARD, ...wishes }, origin, now }))!,
+    inquiry: (await inquire({
+      job: { saved: savedAtStart(setup) },
+      overrides: { ...stored, targets: setup.targets },
+      origin,
+      now,
+    }))!,
   };
 };
 
-export const askedAbout = async (
-  files: readonly string[],
-  answers: Row = {},
-  wishes: Partial<Requirements> = {},
-) => {
+export const askedAbout = async (files: readonly string[], answers: Row = {}, stored: StoredTargets = {}) => {
   const { inventory, scenario } = await designOf(files, answers);
-  return withQuestions(scenario, wishes, { inventory, choices: { answers, leftOut: [] } });
+  return withQuestions(scenario, stored, { inventory, choices: { answers, leftOut: [] } });
 };
 
-export const askedKeys = ({ inquiry }: Recommendation): string[] =>
+export const askedKeys = ({ inquiry }: OptionComparison): string[] =>
   inquiry!.questions.map(({ fact }) => fact.key);
 
-/** The steps of the recommended order, such as "Keep: our 2 hosts", with plain spaces. */
-export const orderIn = (result: Recommendation): string[] =>
-  orderSteps(result.recommended!, result).flatMap(({ verb, items }) =>
-    items.map((item) => `${verb}: ${item}`.replaceAll(/\s/g, ' ')),
-  );
+/** The changes of an option, with plain spaces. */
+export const changesIn = ({ changes }: PlanOption): string[] =>
+  changes.map(({ title }) => title.replaceAll(/\s/g, ' '));
+
+export const optionAt = ({ options }: OptionComparison, key: string): PlanOption =>
+  options.find((it) => it.key === key)!;

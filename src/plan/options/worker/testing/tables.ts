@@ -1,17 +1,15 @@
-/**
- * Design tables for the tests of bills and sizes. They skip most failure simulations, which would dominate the test
- * time.
- */
+/** Bills and designs for tests that need no search. */
 import type { newDatacenterFileOf } from '../../../../simulation/domain/new-datacenter/file.ts';
 import { withSwitches } from '../../../../simulation/domain/setup/switches.ts';
 import type { Scenario } from '../../../../simulation/domain/scenario.ts';
 import { runToCompletion } from '../../../../lib/slices.ts';
-import type { Requirements } from '../../model/recommend.ts';
-import { type DesignCandidate, type DesignTable, FAILURES } from '../../model/table.ts';
-import type { RisksJob } from '../../../risks/model/analysis.ts';
-import { savedAtStart } from '../../../risks/worker/job.ts';
-import { decide, outcomeOf } from '../search.ts';
-import { DesignComparison } from '../table.ts';
+import type { Bill, LineKey, BillLine } from '../../../bill/model/bill.ts';
+import { Biller } from '../../../bill/worker/biller.ts';
+import { movedToHyperV } from '../../../../simulation/replay/setup/platform.ts';
+import { HardwareDesign } from '../hardware-design.ts';
+import { DesignList } from '../designs.ts';
+import { PlayCache } from '../play-cache.ts';
+import { BuildCache } from '../new-designs.ts';
 
 /** Gives a new datacenter a single switch, and the default domain controller on a separate computer. */
 export const withOneSwitch = (file: ReturnType<typeof newDatacenterFileOf>) => ({
@@ -23,33 +21,26 @@ export const withOneSwitch = (file: ReturnType<typeof newDatacenterFileOf>) => (
   servers: undefined,
 });
 
-/** Prices the open datacenter and the new designs without simulating any failure. */
-export const pricedIn = (scenario: Scenario): DesignTable =>
-  DesignComparison.of({ saved: savedAtStart(scenario) })!.table;
+/** The bill of a setup as it is, or of `option` against it. */
+export const billIn = (today: Scenario, option = today): Bill => new Biller(today).billOf(option);
 
-/** Prices all designs, simulating only the failures needed to find the fixes. */
-export const listedIn = (scenario: Scenario): DesignTable => {
-  const comparison = DesignComparison.of({ saved: savedAtStart(scenario) })!;
-  runToCompletion(comparison.list());
-  return comparison.table;
+export const boughtNew = (setup: Scenario): Bill => billIn({ ...setup, alreadyOwned: false });
+
+/** The bill of an import from VMware, if its hosts move to Hyper-V as they are. */
+export const movedBillIn = (today: Scenario): Bill => billIn(today, movedToHyperV(today));
+
+export const lineIn = ({ lines }: Bill, key: LineKey): BillLine | undefined =>
+  lines.find((it) => it.key === key);
+
+/** All hardware that a search may try on a platform, also that with copies. */
+export const designsIn = (setup: Scenario, stays = false): HardwareDesign[] => {
+  const bases = runToCompletion(
+    new DesignList(
+      { biller: new Biller(setup), cache: new PlayCache(), builds: new BuildCache() },
+      stays,
+    ).all(),
+  );
+  return [...bases, ...bases.flatMap((it) => runToCompletion(it.withCopies()))];
 };
 
-/** Plays all failures of the open datacenter and the wanted designs, and leaves out the others. */
-export const playedIn = (scenario: Scenario, isWanted: (design: DesignCandidate) => boolean): DesignTable => {
-  const comparison = DesignComparison.of({ saved: savedAtStart(scenario) })!;
-  const isKept = (design: DesignCandidate) => design.source.kind === 'open' || isWanted(design);
-  runToCompletion(comparison.list());
-  for (const { id } of comparison.table.designs.filter(isKept)) {
-    const { setup, outcomes } = comparison.entryOf(id);
-    for (const kind of FAILURES) outcomes[kind] ??= outcomeOf({ setup, kind });
-  }
-  const { table } = comparison;
-  return { ...table, designs: table.designs.filter(isKept), isComplete: true };
-};
-
-/** Plays only the failures that decide the columns for these requirements. Other designs may lack outcomes. */
-export const decidedIn = async (job: RisksJob, requirements: Requirements): Promise<DesignTable> => {
-  const comparison = DesignComparison.of(job)!;
-  await decide(comparison, requirements);
-  return { ...comparison.table, isComplete: true };
-};
+export const memoryIn = ({ hosts }: Scenario): number[] => hosts.map(({ ramMB }) => ramMB / 1_024);

@@ -6,19 +6,19 @@ import { Board } from './board.tsx';
 import { productDatacenter } from '../../../../testing/datacenters/product-datacenters.ts';
 import { once } from '../../../../testing/once.ts';
 import type { SetupStart } from '../../../../console/features/setup/editor.ts';
-import type { FixCandidate } from '../../../../simulation/domain/replay/applied-change.ts';
 import type { Strike } from '../../../../simulation/domain/failures/strike.ts';
 import { openConsole } from '../../../../console/features/faults/testing/console.tsx';
 import { kill } from '../../../../simulation/engine/testing/run.ts';
+import type { Purchase } from '../../model/table/table.ts';
 
 afterEach(cleanup);
 
 const opened = (name: string, tab: string | null = null) => {
   const setup = productDatacenter(name);
   const table = once(`continuity ${name}.json`, () => tableOf(setup));
-  const [onSetup, start, onRunbook] = [
+  const [onSetup, openOption, onRunbook] = [
     vi.fn<(it: SetupStart) => void>(),
-    vi.fn<(it: FixCandidate) => void>(),
+    vi.fn<(it: Purchase) => void>(),
     vi.fn<(it: Strike) => void>(),
   ];
   const rest = {
@@ -37,13 +37,13 @@ const opened = (name: string, tab: string | null = null) => {
         picture={null}
         folds={[{ id: 'all', title: 'All failures', content: null }]}
         fold={useState<string | null>(null)}
-        applying={{ start, takeBack: null, isPending: false }}
+        applying={{ start: () => {}, openOption, takeBack: null, isPending: false }}
       />
     );
   }
   const console = openConsole(setup);
   console.render(<Page />);
-  return { ...console, setup, onSetup, start, onRunbook };
+  return { ...console, setup, openOption, onRunbook };
 };
 
 const plain = ({ textContent }: Element) => textContent.replaceAll(/\s+/g, ' ').trim();
@@ -53,17 +53,15 @@ const rowOf = (service: string) =>
     .map(plain);
 const card = () => within(screen.getByRole('region', { name: 'The chosen failure' }));
 
-it('given the wholesaler, then the worst miss is chosen, and its fix opens in Setup with the runbook that was typed since', () => {
-  const { setup, onSetup } = opened('wholesaler');
+it('given the wholesaler, then the worst miss is chosen, and its fix opens as an option', () => {
+  const { openOption } = opened('wholesaler');
   expect(rowOf('Files').slice(-3)).toEqual(
     ['~2.2 days', 'No copy', 'No copy'].map((it) => expect.stringContaining(it) as string),
   );
   screen.getByRole('button', { name: 'Ransomware', pressed: true });
   card().getByText('Ransomware destroys the only backup store: NAS.');
-  fireEvent.click(card().getByRole('button', { name: 'Enter it in Setup…' }));
-  const runbook = { steps: [], contacts: [{ name: 'Night shift' }] };
-  const proposed = onSetup.mock.lastCall![0].propose!({ ...setup, runbook });
-  expect([proposed.runbook, proposed.backupStores!.at(-1)!.name]).toEqual([runbook, 'Immutable cloud']);
+  fireEvent.click(card().getByRole('button', { name: 'Open as an option' }));
+  expect(openOption.mock.lastCall![0].setup.backupStores!.at(-1)!.name).toBe('Immutable cloud');
 });
 
 it('given another failure, then Allowed follows it, and only one with a runbook offers that', () => {
@@ -76,11 +74,13 @@ it('given another failure, then Allowed follows it, and only one with a runbook 
   expect([rowOf('Picking')[0], card().queryByRole('button', { name: 'Runbook' })]).toEqual(['Any', null]);
 });
 
-it('given no targets, then the page opens on the host or switch, has no column Allowed, and applies the fix of the switch', () => {
-  const { start } = opened('two-node');
+it('given no targets, then the page opens on the host or switch, has no column Allowed, and offers a second switch', () => {
+  const { openOption } = opened('two-node');
   expect(screen.queryByRole('columnheader', { name: /^Allowed/ })).toBeNull();
-  fireEvent.click(card().getByRole('button', { name: 'Add the second switch' }));
-  expect(start.mock.lastCall![0].changes).toEqual([{ kind: 'secondSwitch', name: 'VM traffic' }]);
+  fireEvent.click(card().getByRole('button', { name: 'Open as an option' }));
+  expect(openOption.mock.lastCall![0].fix!.trial.changes).toEqual([
+    { kind: 'secondSwitch', name: 'VM traffic' },
+  ]);
 });
 
 it('given an address of one host, when a fault is injected, then its card stays, and the page says that the table leaves the fault out', () => {

@@ -107,7 +107,7 @@ export function Board({ table, setup, picture, map, tab, onTab, folds, fold, onL
                     <Picture {...{ table, strike, map, onPart }} />
                   </DatacenterProvider>
                 )}
-                <Card {...{ table, strike, ...actions }} />
+                <Card {...{ table, strike, ...actions }} options={setup.options} />
               </div>
             )}
           </>

@@ -1,7 +1,7 @@
 /** The card beside the picture: the chosen case, its cause, and the smallest fix. */
 import { type Strike, isOfRunbook } from '../../../../simulation/domain/failures/strike.ts';
 import { cardOf, type CardFix } from '../../model/table/card.ts';
-import type { Purchase, RiskTable } from '../../model/table/table.ts';
+import type { RiskTable } from '../../model/table/table.ts';
 import type { FixControls } from '../applying.tsx';
 import { Outcome } from './outcome.tsx';
 import type { SetupStart } from '../../../../console/features/setup/editor.ts';
@@ -10,6 +10,7 @@ import { Button } from '../../../../console/ui/controls/button.tsx';
 import { isMiss } from '../../../../simulation/domain/failures/judge.ts';
 import { LinkButton } from '../../../../console/ui/controls/link-button.tsx';
 import { Answers } from '../imported.tsx';
+import type { Scenario } from '../../../../simulation/domain/scenario.ts';
 
 export type CardActions = {
   applying: FixControls;
@@ -20,13 +21,11 @@ export type CardActions = {
   onDesigns: () => void;
 };
 
-/** Owners and phone numbers may have been typed since the purchase was played. */
-export const proposalOf = ({ setup }: Purchase): SetupStart => ({
-  section: 'protection',
-  propose: ({ runbook }) => ({ ...setup, runbook }),
-});
-
-function Fix({ fix, applying, onSetup }: Pick<CardActions, 'applying' | 'onSetup'> & { fix: CardFix }) {
+function Fix({
+  fix,
+  applying,
+  options,
+}: Pick<CardActions, 'applying'> & Pick<Scenario, 'options'> & { fix: CardFix }) {
   const { heading, price, before, after, remark, purchase } = fix;
   const showsLoss =
     before.misses.lostWork ||
@@ -50,16 +49,21 @@ function Fix({ fix, applying, onSetup }: Pick<CardActions, 'applying' | 'onSetup
           look="primary"
           data-fix
           disabled={applying.isPending}
-          onClick={() => (purchase.fix ? applying.start(purchase.fix.trial) : onSetup(proposalOf(purchase)))}
+          onClick={() => applying.openOption(purchase, options)}
         >
-          {purchase.fix?.button ?? 'Enter it in Setup…'}
+          Open as an option
         </Button>
       )}
     </div>
   );
 }
 
-export function Card({ table, strike, ...actions }: CardActions & { table: RiskTable; strike: Strike }) {
+export function Card({
+  table,
+  strike,
+  options,
+  ...actions
+}: CardActions & Pick<Scenario, 'options'> & { table: RiskTable; strike: Strike }) {
   const { title, cause, cell, canWatch, fix, advice, question, needsFiles, lacking } = cardOf(table, strike);
   const { applying, onWatch, onRunbook, onSetup, onImport, onDesigns } = actions;
   return (
@@ -80,11 +84,11 @@ export function Card({ table, strike, ...actions }: CardActions & { table: RiskT
           )}
         </div>
       </div>
-      {fix && <Fix {...{ fix, applying, onSetup }} />}
+      {fix && <Fix {...{ fix, applying, options }} />}
       {!fix && !table.isComplete && isMiss(cell) && <p className="risks-part">Testing fixes…</p>}
       {advice && (
         <p className="risks-part">
-          {advice} <LinkButton onClick={onDesigns}>Compare designs in Cost</LinkButton>
+          {advice} <LinkButton onClick={onDesigns}>Compare the options</LinkButton>
         </p>
       )}
       {lacking && (

@@ -20,7 +20,7 @@ import { LinkButton } from '../../../../console/ui/controls/link-button.tsx';
 import { worstCellOf } from '../../model/table/columns.ts';
 import './outcome-table.css';
 
-const ICONS: Record<FailureKind, IconName> = {
+export const FAILURE_ICONS: Record<FailureKind, IconName> = {
   host: 'host',
   storage: 'array',
   patching: 'settings',
@@ -105,7 +105,7 @@ export function OutcomeTable({ table, chosen, onChoose, isSingle }: Props & { is
                 aria-pressed={failure === chosen}
                 onClick={() => onChoose({ failure, subject: null })}
               >
-                <Icon name={ICONS[failure]} />
+                <Icon name={FAILURE_ICONS[failure]} />
                 {FAILURE_LABELS[failure]}
               </button>
             </th>
@@ -150,7 +150,7 @@ export function FailureList({ table, onChoose }: Omit<Props, 'chosen'>) {
         return (
           <li key={failure}>
             <button type="button" onClick={() => onChoose({ failure, subject: null })}>
-              <Icon name={ICONS[failure]} />
+              <Icon name={FAILURE_ICONS[failure]} />
               <strong>{FAILURE_LABELS[failure]}</strong>{' '}
               {cells ? <Outcome cell={worstCellOf(table, cells)} /> : <span>Playing…</span>}
               <Icon name="chevron-right" size={12} />

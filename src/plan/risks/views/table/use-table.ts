@@ -1,13 +1,10 @@
 /** Plays the table for the setup of the window's datacenter. Risks, the runbooks and the Report share one run, which pauses while none is shown. */
-import { useEffect, useEffectEvent } from 'react';
-import { useStore as useValueOf } from 'zustand';
-import { createStore, type StoreApi } from 'zustand/vanilla';
+import { useMemo } from 'react';
 import { setupWithout } from '../../../../console/api-hooks/basis.ts';
 import { useCurrentAnswer } from '../../../../console/api-hooks/use-current.ts';
 import type { DatacenterStore } from '../../../../console/store/datacenter-store.ts';
-import { useDatacenter, useStore } from '../../../../console/store/hooks.tsx';
+import { useDatacenter } from '../../../../console/store/hooks.tsx';
 import type { DraftWriter } from '../../../../console/store/window/typed-drafts.ts';
-import { Audience } from '../../../../lib/browser/audience.ts';
 import {
   blockingMs,
   RUNBOOK_COMMAND,
@@ -16,14 +13,8 @@ import {
 import type { Scenario } from '../../../../simulation/domain/scenario.ts';
 import type { RiskTable, TableJob } from '../../model/table/table.ts';
 import type { Watch } from '../../../../lib/watch.ts';
-
-type Run = {
-  key: string;
-  stop: AbortController;
-  table: RiskTable | null;
-  picture: DatacenterStore | null;
-  error: string | null;
-};
+import { PROPOSAL_COMMAND } from '../../../../simulation/domain/business-figures/figure-commands.ts';
+import { SharedRun, type RunRequest, useSharedRun } from '../../../components/shared-run.ts';
 
 export type TableSource = {
   readSetup: () => Promise<Scenario>;
@@ -35,65 +26,61 @@ export type TableSource = {
   startDraft: () => DraftWriter;
 };
 
-/** The runbook is edited beside the table, which must not vanish with each entry. */
-const SETUP = setupWithout(RUNBOOK_COMMAND);
+/** These are edited beside a table, which must not vanish with each entry. */
+const SETUP = setupWithout(RUNBOOK_COMMAND, PROPOSAL_COMMAND);
 
-const audience = new Audience();
+export const useSetup = (readSetup: TableSource['readSetup']) => {
+  const isRedacted = useDatacenter((state) => state.isRedacted);
+  return {
+    ...useCurrentAnswer({
+      key: ['setup'],
+      load: readSetup,
+      enabled: !isRedacted,
+      isCostly: true,
+      basis: SETUP,
+    }),
+    isRedacted,
+  };
+};
 
-const runs = new WeakMap<DatacenterStore, StoreApi<Run | null>>();
+/** Of the user's runbook, only the blocking steps change a result. So typing a phone number plays nothing again. */
+export const playKeyOf = ({ runbook, options: _options, proposal, ...setup }: Scenario): string =>
+  JSON.stringify([
+    setup,
+    proposal?.oldHosts,
+    RUNBOOK_FAILURES.map((failure) => blockingMs(runbook, failure)),
+  ]);
 
-const runOf = (store: DatacenterStore): StoreApi<Run | null> => {
-  if (!runs.has(store))
-    runs.set(
-      store,
-      createStore<Run | null>(() => null),
+type Shown = { table: RiskTable | null; picture: DatacenterStore | null };
+
+const TABLE = new SharedRun<Shown>();
+
+const playing = (setup: Scenario, play: TableSource['play']): RunRequest<Shown> => ({
+  key: playKeyOf(setup) + JSON.stringify(setup.proposal?.unitPrices),
+  work: async ({ onProgress, ...watch }) => {
+    let shown: Shown = { table: null, picture: null };
+    const show = (news: Partial<Shown>) => onProgress?.((shown = { ...shown, ...news }));
+    const table = await play(
+      { setup },
+      { ...watch, onProgress: (next) => show({ table: next }), onPicture: (picture) => show({ picture }) },
     );
-  return runs.get(store)!;
-};
-
-/** Of the user's runbook, only the blocking steps change the table. So typing a phone number plays nothing again. */
-const keyOf = ({ runbook, ...setup }: Scenario): string =>
-  JSON.stringify([setup, RUNBOOK_FAILURES.map((failure) => blockingMs(runbook, failure))]);
-
-const start = (run: StoreApi<Run | null>, setup: Scenario, play: TableSource['play']): void => {
-  run.getState()?.stop.abort();
-  const stop = new AbortController();
-  run.setState({ key: keyOf(setup), stop, table: null, picture: null, error: null }, true);
-  const show = (change: Partial<Run>) => !stop.signal.aborted && run.setState(change);
-  const onProgress = (table: RiskTable) => void show({ table });
-  const onPicture = (picture: DatacenterStore) => void show({ picture });
-  play({ setup }, { signal: stop.signal, whenSeen: audience.whenSeen, onProgress, onPicture }).then(
-    onProgress,
-    ({ message }: Error) => show({ table: null, error: message }),
-  );
-};
+    return { ...shown, table };
+  },
+});
 
 export const useRiskTable = ({ readSetup, play }: TableSource) => {
-  const run = runOf(useStore());
-  const isRedacted = useDatacenter((state) => state.isRedacted);
-  const answer = useCurrentAnswer({
-    key: ['setup'],
-    load: readSetup,
-    enabled: !isRedacted,
-    isCostly: true,
-    basis: SETUP,
-  });
-  const setup = answer.data;
-  const key = setup && keyOf(setup);
-  const last = useValueOf(run);
-  const startIfNew = useEffectEvent(() => {
-    if (setup && run.getState()?.key !== key) start(run, setup, play);
-  });
-  useEffect(() => audience.join(), []);
-  useEffect(() => startIfNew(), [key]);
-  const current = last?.key === key ? last : null;
+  const { data: setup, isRedacted, ...answer } = useSetup(readSetup);
+  const run = useSharedRun(
+    TABLE,
+    useMemo(() => setup && playing(setup, play), [setup, play]),
+  );
   return {
     isRedacted,
     setup,
-    table: current?.table ?? null,
-    picture: current?.picture ?? null,
-    error: answer.error?.detail ?? current?.error ?? null,
-    retry: () => (setup ? start(run, setup, play) : answer.retry()),
+    table: run.value?.table ?? null,
+    picture: run.value?.picture ?? null,
+    error: answer.error?.detail ?? run.error,
+    retry: setup ? run.retry : answer.retry,
   };
 };
 

@@ -1,14 +1,12 @@
 /** Builds the datacenter file on which a fix candidate was tested, so that it can be opened. */
 import { same } from '../../../../lib/same.ts';
 import {
-  isTried,
   type AppliedChange,
   type FixCandidate,
 } from '../../../../simulation/domain/replay/applied-change.ts';
 import type { NotApplicable } from '../../../../simulation/domain/replay/comparison.ts';
 import type { Scenario } from '../../../../simulation/domain/scenario.ts';
-import { hardwareOf, withRetired } from '../../../../simulation/domain/targets/owned.ts';
-import { targetsIn } from '../../../../simulation/engine/business/figures/targets.ts';
+import { withRetired } from '../../../../simulation/domain/targets/owned.ts';
 import type { World } from '../../../../simulation/engine/kernel/world.ts';
 import { setupOf } from '../../../../simulation/replay/setup/setup-of.ts';
 import { idleHostsOf } from '../changed-clusters.ts';
@@ -24,8 +22,7 @@ export const appliedWorld = (
   const [{ setup }, changed] = [variants, variants.fileWith(fixCandidate)];
   if ('reason' in changed) return changed;
   const world = startOf(changed);
-  const isFirstPurchase = !setup.ownedHardware && isTried(fixCandidate) && targetsIn(world).alreadyOwned;
-  const had = isFirstPurchase ? hardwareOf(setup) : setup.ownedHardware;
+  const had = setup.ownedHardware;
   const owned = had && { ownedHardware: withRetired(had, setup, changed) };
   const resumed = fixCandidate.repairs ? idleHostsOf(setup.hosts) : [];
   const applied = [...(setup.applied ?? []), { ...fixCandidate, ...(resumed.length > 0 && { resumed }) }];

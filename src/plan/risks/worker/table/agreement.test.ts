@@ -30,7 +30,6 @@ import { riskTableOf } from './table.ts';
 import { cardOf } from '../../model/table/card.ts';
 import { leadOf } from '../../model/table/lead.ts';
 import { fileOf } from '../../../../simulation/replay/play/failures/course.ts';
-import { pricesOf } from '../../../options/worker/fix-prices/answer.ts';
 
 /** The samples with 120 machines take longer than all others together. */
 const MAX_MACHINES = IS_THOROUGH ? Infinity : 40;
@@ -103,7 +102,7 @@ describe.each<readonly [string, Scenario]>([...SAMPLES, ...COMPANIES])('given %s
   );
 
   it('when every case is played, then no result differs from the table that skips equal ones', () => {
-    const all = runToCompletion(riskTableOf({ setup, withoutPurchases: true, playsAll: true }, pricesOf));
+    const all = runToCompletion(riskTableOf({ setup, withoutPurchases: true, playsAll: true }));
     const resultsIn = (table: RiskTable) =>
       playsIn(table).map(({ strike, services }) => ({ strike, services }));
     expect(resultsIn(played())).toEqual(resultsIn(all));

@@ -2,7 +2,7 @@
 import { vmsLackingCapacity, type ImportEvidence } from '../../../../simulation/domain/import/evidence.ts';
 import type { Scenario } from '../../../../simulation/domain/scenario.ts';
 import { listed } from '../../../../simulation/domain/text/listed.ts';
-import { onLocalDisks } from '../imported.ts';
+import { onLocalDisks } from '../../../../simulation/domain/import/findings.ts';
 
 export const caveatsOf = ({ evidence = [], sites = [] }: Scenario): string[] => {
   const shows = (topic: ImportEvidence['topic']) => evidence.some((it) => it.topic === topic);

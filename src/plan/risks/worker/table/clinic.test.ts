@@ -21,10 +21,9 @@ import { changesOf } from '../../model/table/ranking.ts';
 
 const CLINIC = productDatacenter('clinic');
 const [NAS, TAPES] = CLINIC.backupStores!;
-const TERABYTES = 12.78;
 const clinic = () => once('continuity clinic.json', () => tableOf(CLINIC));
 
-const buying = (setup: Scenario, kind: ProtectionKind) => offerFor(kind, setup, TERABYTES);
+const buying = (setup: Scenario, kind: ProtectionKind) => offerFor(kind, setup);
 const withStores = (...backupStores: ScenarioStore[]): Scenario => ({ ...CLINIC, backupStores });
 const withServer = () => buying(CLINIC, 'immutableServer').setup;
 

@@ -14,10 +14,8 @@ import { HardwareFixes } from './hardware-fixes.ts';
 import { worstCellOf } from '../../model/table/columns.ts';
 import { playOf } from '../../model/table/copies.ts';
 import { helps, changesOf } from '../../model/table/ranking.ts';
-import { sumOf } from '../../../../lib/format/numbers.ts';
-import { backupMB } from '../../../../simulation/engine/manage/backup/work.ts';
 import { same } from '../../../../lib/same.ts';
-import type { PriceFixes } from '../../model/prices.ts';
+import { Biller } from '../../../bill/worker/biller.ts';
 
 type Work<T> = Generator<undefined, T>;
 
@@ -33,7 +31,8 @@ const CHANGED_BY: Partial<Record<ProtectionKind, readonly FailureKind[]>> = {
   spares: ['host', 'site'],
 };
 
-const failuresChangedBy = (kind: ProtectionKind): readonly FailureKind[] => CHANGED_BY[kind] ?? OF_STORES;
+export const failuresChangedBy = (kind: ProtectionKind): readonly FailureKind[] =>
+  CHANGED_BY[kind] ?? OF_STORES;
 
 /** Without a target, only a service that waits for an everyday repair is worth a fix. */
 const needsFix = (cell: Cell, hasTargets: boolean): boolean =>
@@ -43,7 +42,7 @@ const needsFix = (cell: Cell, hasTargets: boolean): boolean =>
     isEveryday(cell.failure) &&
     (cell.overload !== undefined || ['hardware', 'equipment', 'updates'].includes(cell.waitsFor)));
 
-const causesOf = ({ verdict, misses, waitsFor }: Cell): string[] =>
+export const causesOf = ({ verdict, misses, waitsFor }: Cell): string[] =>
   verdict === 'noCopy'
     ? ['noCopy']
     : [waitsFor, misses.lostWork ? 'lostWork' : '', misses.lostWork && !misses.downtime ? '' : 'downtime'];
@@ -55,12 +54,16 @@ export class FixFinder {
   readonly #today: StagedSetup;
   readonly #trials = new Map<ProtectionKind, Trial | null>();
   #protections: PricedProtection[] | undefined;
-  readonly #priceFixes: PriceFixes;
+  #knownBiller: Biller | undefined;
   #hardware: HardwareFixes | undefined;
 
   /** `table` has all its columns. */
-  constructor(table: RiskTable, today: StagedSetup, priceFixes: PriceFixes) {
-    [this.#table, this.#today, this.#priceFixes] = [table, today, priceFixes];
+  constructor(table: RiskTable, today: StagedSetup) {
+    [this.#table, this.#today] = [table, today];
+  }
+
+  get #biller(): Biller {
+    return (this.#knownBiller ??= new Biller(this.#today.setup));
   }
 
   *fixOf(failure: FailureKind): Work<Purchase | null> {
@@ -87,7 +90,7 @@ export class FixFinder {
   }
 
   *#ofHardware(worst: Cell): Work<Purchase | null> {
-    const hardware = (this.#hardware ??= new HardwareFixes(this.#today, this.#priceFixes));
+    const hardware = (this.#hardware ??= new HardwareFixes(this.#today, this.#biller));
     for (const candidate of hardware.candidatesFor(worst, this.#table.columns[worst.failure]!)) {
       const setup = hardware.setupWith(candidate);
       yield;
@@ -96,7 +99,7 @@ export class FixFinder {
       const changes = gain && changesOf(this.#table, trial);
       if (changes)
         return {
-          ...hardware.offerOf(candidate, worst),
+          ...hardware.offerOf(candidate, setup!, worst),
           gains: { [worst.failure]: gain },
           changes,
           setup: setup!,
@@ -114,12 +117,8 @@ export class FixFinder {
 
   /** A way back for some services is only the answer if no change gives one to all. */
   *#ofProtection(worst: Cell): Work<Purchase | null> {
-    const [{ failure }, { setup, day }] = [worst, this.#today];
-    const { world } = day;
-    this.#protections ??= protectionsFor(
-      setup,
-      sumOf(Object.values(world.vms), (vm) => backupMB(world, vm)) / 1e6,
-    );
+    const { failure } = worst;
+    this.#protections ??= protectionsFor(this.#biller);
     let partial: Purchase | null = null;
     for (const offer of this.#protections) {
       const { scenario: _, ...priced } = offer;

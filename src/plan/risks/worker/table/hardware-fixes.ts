@@ -1,7 +1,7 @@
 /** The changes of hardware and clusters that may help after an everyday failure, with their words and prices. */
 import type { Cell, Column } from '../../../../simulation/domain/failures/outcome.ts';
 import { type Change, CHANGE_KINDS, CHANGES, canEnd } from '../../../../simulation/domain/replay/changes.ts';
-import type { FailureCase, RisksJob } from '../../model/analysis.ts';
+import type { FailureCase } from '../../model/analysis.ts';
 import type { Purchase } from '../../model/table/table.ts';
 import type { StagedSetup } from '../staged-setup.ts';
 import type { FixCandidate } from '../../../../simulation/domain/replay/applied-change.ts';
@@ -14,26 +14,23 @@ import { playOf } from '../../model/table/copies.ts';
 import { otherWeaknesses, fixFor, moreNodes } from '../../model/risk-text.ts';
 import type { Scenario } from '../../../../simulation/domain/scenario.ts';
 import { fixLabels } from '../../model/fix-text.ts';
-import { targetsIn } from '../../../../simulation/engine/business/figures/targets.ts';
-import { type PriceFixes, priceLabels } from '../../model/prices.ts';
-import { capitalizeFirst } from '../../../../simulation/domain/text/listed.ts';
-import { sentences } from '../../../../simulation/domain/diagnosis/wording.ts';
 import { named } from '../../../../simulation/engine/checks/names.ts';
 import { candidatesFor } from '../candidates.ts';
+import { Biller } from '../../../bill/worker/biller.ts';
+import { priceBetween } from './offers.ts';
+import { notPricedIn } from '../../../../simulation/domain/business-figures/not-priced.ts';
 
 const candidateOf = (...changes: Change[]): FixCandidate => ({ repairs: false, changes });
 
 export class HardwareFixes {
   readonly #today: StagedSetup;
-  readonly #job: RisksJob;
   readonly #opened: ReturnType<typeof openForCases>;
   readonly #cases: FailureCase[];
-  readonly #priceFixes: PriceFixes;
+  readonly #biller: Biller;
 
-  constructor(today: StagedSetup, priceFixes: PriceFixes) {
-    [this.#today, this.#priceFixes] = [today, priceFixes];
-    this.#job = { saved: savedAtStart(today.setup) };
-    this.#opened = openForCases(this.#job.saved);
+  constructor(today: StagedSetup, biller: Biller) {
+    [this.#today, this.#biller] = [today, biller];
+    this.#opened = openForCases(savedAtStart(today.setup));
     this.#cases = singleCases(this.#opened.testbed.world).cases;
   }
 
@@ -82,28 +79,21 @@ export class HardwareFixes {
 
   offerOf(
     trial: FixCandidate,
+    setup: Scenario,
     { strike }: Cell,
   ): Pick<Purchase, 'kind' | 'title' | 'fix' | 'price' | 'perYear' | 'lines'> {
     const { world } = this.#opened.testbed;
     const cluster = named(world, 'clusters', caseOf(this.#cases, strike)!.cluster ?? '');
     const labels = fixLabels(trial, cluster?.nodes.length ?? 0);
-    const [value] = this.#priceFixes({
-      job: this.#job,
-      trials: [trial],
-      alreadyOwned: targetsIn(world).alreadyOwned,
-    });
-    const price = Math.max(0, Math.round(value?.price ?? 0));
-    const { cost, rest } = priceLabels(value);
-    const isFree = price === 0 && value?.caveats.length === 0;
+    const biller = this.#biller;
+    const priced = priceBetween(biller.billOf(biller.today), biller.billOf(setup), biller.baseline.pricing);
+    const unpriced = notPricedIn(trial.changes).map((text) => ({ text, amount: 0, source: '' }));
     return {
       kind: trial.changes.at(0)?.kind ?? trial.fixes?.at(0)?.kind ?? 'repair',
       title: labels.name,
       fix: { ...labels, trial },
-      price,
-      perYear: null,
-      lines: isFree
-        ? []
-        : [{ text: capitalizeFirst(labels.name), amount: price, source: sentences(cost, rest) }],
+      ...priced,
+      lines: [...priced.lines, ...unpriced],
     };
   }
 }

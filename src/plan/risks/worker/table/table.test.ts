@@ -104,7 +104,7 @@ describe('given the wholesaler', () => {
   ] as const)(
     'when it buys only %s, then it pays %d and gets the table calculated by hand',
     (kind, price, hours) => {
-      const offer = offerFor(kind, WHOLESALER, TERABYTES);
+      const offer = offerFor(kind, WHOLESALER);
       expect(offer.price).toBe(price);
       expectHours(tableOf(offer.setup, true), hours);
     },
@@ -153,7 +153,7 @@ describe('given the wholesaler', () => {
   });
 
   it('when the replicas outlast ransomware, then the runbook names a point from before it', () => {
-    const { setup } = offerFor('leaveDomain', WHOLESALER, TERABYTES);
+    const { setup } = offerFor('leaveDomain', WHOLESALER);
     const { steps } = runbookOf(tableOf(setup, true), ATTACK);
     const copies = steps.flatMap(({ text, detail }) =>
       text.startsWith('Fail over') ? detail.split(' (')[0] : [],

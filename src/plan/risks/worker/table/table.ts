@@ -11,12 +11,10 @@ import { FAILURE_KINDS } from '../../../../simulation/domain/failures/strike.ts'
 import { decidingAssumptions } from '../../model/table/assumptions.ts';
 import { testRowsOf } from './tests.ts';
 import { failuresWorstFirst } from '../../model/table/rows.ts';
-import type { PriceFixes } from '../../model/prices.ts';
 
 /** It can be canceled at each `yield`, which has the table if that has grown. */
 export function* riskTableOf(
   { setup, withoutPurchases, playsAll }: TableJob,
-  priceFixes: PriceFixes,
   staged = new StagedSetup(setup),
 ): Generator<RiskTable | undefined, RiskTable> {
   const [{ world, rows }, { analysis }] = [staged.day, staged];
@@ -48,7 +46,7 @@ export function* riskTableOf(
   table = { ...table, assumptions: decidingAssumptions(table, setup), tests: testRowsOf(world, table) };
   if (withoutPurchases) return { ...table, isComplete: true };
   yield table;
-  const finder = new FixFinder(table, staged, priceFixes);
+  const finder = new FixFinder(table, staged);
   for (const failure of failuresWorstFirst(table)) {
     const next = yield* finder.fixOf(failure);
     if (next) yield (table = { ...table, purchases: withPurchase(table.purchases, next) });

@@ -8,7 +8,7 @@ import { VerdictMark } from './verdict.tsx';
 import type { Cell } from '../../../../simulation/domain/failures/outcome.ts';
 import { FAILURE_LABELS } from '../../../../simulation/domain/failures/strike.ts';
 
-function Result({ cell }: { cell: Cell }) {
+export function PaperResult({ cell }: { cell: Cell }) {
   const [{ time, loss }, allowed] = [cellText(cell), allowedText(cell.allowed)];
   const target = [cell.allowed.downtimeMs !== null && allowed.time, cell.misses.lostWork && allowed.loss]
     .filter(Boolean)
@@ -45,7 +45,7 @@ export function Results({ table, shown, rest }: { table: RiskTable } & ReturnTyp
             <tr key={i}>
               <th scope="row">{table.services[i].name}</th>
               {columns.map(({ failure, cells }) => (
-                <Result key={failure} cell={cells[i]} />
+                <PaperResult key={failure} cell={cells[i]} />
               ))}
             </tr>
           ))}
@@ -53,7 +53,7 @@ export function Results({ table, shown, rest }: { table: RiskTable } & ReturnTyp
             <tr>
               <th scope="row">Worst of {formatCount(rest.count)} more</th>
               {columns.map(({ failure }) => (
-                <Result key={failure} cell={rest.cells[failure]!} />
+                <PaperResult key={failure} cell={rest.cells[failure]!} />
               ))}
             </tr>
           )}

@@ -12,8 +12,9 @@ import { MINUTE } from '../../../../simulation/domain/units.ts';
 import { createEngine } from '../../../../simulation/engine/engine.ts';
 import { datacenter, type Shape } from '../../../../simulation/engine/testing/datacenters.ts';
 import { productDatacenter } from '../../../../testing/datacenters/product-datacenters.ts';
-import { pricedIn } from '../../../options/worker/testing/tables.ts';
 import { planIn, planning } from './plan.ts';
+import { Biller } from '../../../bill/worker/biller.ts';
+import { builderFor, recipesFor } from '../../../options/worker/new-designs.ts';
 
 const planOf = (scenario: Scenario) => planIn(createEngine(scenario).world)!;
 
@@ -286,10 +287,15 @@ it('given fixed amounts above the entered cost of an hour, then the calculation 
 
 describe('prices', () => {
   it.each([{}, { quote: 77_777 }])(
-    'given the figures %o, then each design that Cost has too has its bill',
+    'given the figures %o, then each design has the bill of Options',
     (own) => {
       const scenario = { ...productDatacenter('three-nodes'), money: { ...only(), ...own } };
-      const [plan, { designs }] = [planOf(scenario), pricedIn(scenario)];
+      const [plan, biller] = [planOf(scenario), new Biller({ ...scenario, backupStores: [] })];
+      const build = builderFor(biller.world, biller.today, undefined);
+      const setupWith = (id: string) =>
+        id === 'yours'
+          ? biller.today
+          : (build(recipesFor(biller.world).find((it) => it.id === id)!) as { origins: Scenario }).origins;
       const ids = {
         open: 'yours',
         host: 'host',
@@ -303,7 +309,7 @@ describe('prices', () => {
           plan,
           key as keyof typeof ids,
         );
-        const { total } = designs.find((it) => it.id === id)!.bills.bought;
+        const { total } = biller.billOf(setupWith(id));
         expect([key, price, hardware + licenses + setup + running + support]).toEqual([key, total, total]);
       }
     },

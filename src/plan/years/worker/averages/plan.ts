@@ -1,6 +1,5 @@
 /** Compares the design of a datacenter, or part of it, with standard designs for the same workloads. */
 import { assumptionLinesOf } from '../../../../simulation/domain/business-figures/assumptions-text.ts';
-import type { Bill } from '../../../options/model/table.ts';
 import type { HostId } from '../../../../simulation/domain/ids.ts';
 import { costOf, forAverageHour, workingCost } from '../../../../simulation/domain/business-figures/cost.ts';
 import type { FailureImpact } from '../../../../simulation/domain/business-figures/design-downtime.ts';
@@ -36,11 +35,12 @@ import { copy } from '../../../../simulation/engine/kernel/copy.ts';
 import type { World } from '../../../../simulation/engine/kernel/world.ts';
 import { atRest, availableVmsIn } from '../../../../simulation/replay/play/repairs/at-rest.ts';
 import { settingOf } from '../tasks.ts';
-import type { Baseline } from '../../../options/worker/baseline.ts';
-import { billAsNew, listPriceShareIn } from '../../../options/worker/bill/bills.ts';
+import type { Baseline } from '../../../bill/worker/baseline.ts';
+import { billAsNew, listPriceShareIn } from '../../../bill/worker/bills.ts';
 import { totalOutage, unplayedOf, type ImpactBasis, type FailurePlay } from './impacts.ts';
 import { baselineIn, keyedOpenDesign, keyedOtherDesigns } from './keyed-designs.ts';
 import { priceFieldsOf, usedFiguresOf } from './price-fields.ts';
+import type { Bill } from '../../../bill/model/bill.ts';
 
 /** Some hosts of a datacenter, with their machines. */
 export type DatacenterPart = DesignName & { hosts: ReadonlySet<HostId> };

@@ -10,13 +10,13 @@ import { figureNamesOf, isOfPrices } from '../../../../simulation/domain/busines
 import type { Money } from '../../../../simulation/domain/business-figures/money.ts';
 import { type DesignPrice, platformCostsOf } from '../../../../simulation/domain/business-figures/plan.ts';
 import { PRICE_LISTS } from '../../../../simulation/domain/business-figures/price-lists.ts';
-import type { Bill, BillLine } from '../../../options/model/table.ts';
 import { formatCount, formatQuantity } from '../../../../lib/format/format.ts';
 import { sumOf } from '../../../../lib/format/numbers.ts';
-import type { Baseline } from '../../../options/worker/baseline.ts';
-import { billAsNew } from '../../../options/worker/bill/bills.ts';
-import { hostSizesOf } from '../../../options/worker/bill/bill-input.ts';
+import type { Baseline } from '../../../bill/worker/baseline.ts';
+import { billAsNew } from '../../../bill/worker/bills.ts';
+import { hostSizesOf } from '../../../bill/worker/bill-input.ts';
 import type { KeyedDesign } from './keyed-designs.ts';
+import type { Bill, BillLine } from '../../../bill/model/bill.ts';
 
 const storageText = (design: Design): string => {
   const { length } = devicesOf(design);

@@ -165,8 +165,10 @@ export const openDesign = (world: ReadWorld, only?: ReadonlySet<HostId>): Design
     arrays: Object.values(world.arrays)
       .filter(({ id }) => ![...local.values()].includes(id))
       .filter(({ id }) => !only || used.has(id) || shared.has(id))
-      .map(({ id, model, capacityMB, disks, iops, pool, controllers }) => ({
+      .map(({ id, name, model, capacityMB, disks, iops, pool, controllers }) => ({
         id,
+        name,
+        model,
         isLarge: LARGE_ARRAY.test(model),
         ...(unitsInModel(model) > 1 && { units: unitsInModel(model) }),
         capacityMB,

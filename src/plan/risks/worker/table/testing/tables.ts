@@ -16,18 +16,18 @@ import type { Setting } from '../../../../../simulation/replay/play/failures/pla
 import { sumOf } from '../../../../../lib/format/numbers.ts';
 import { UNNOTICED_MS } from '../../../../../simulation/engine/answers/recovery/rehearsal.ts';
 import type { VmId } from '../../../../../simulation/domain/ids.ts';
-import { pricesOf } from '../../../../options/worker/fix-prices/answer.ts';
 import { backAfter } from '../../../../../simulation/domain/failures/back-after.ts';
+import { Biller } from '../../../../bill/worker/biller.ts';
 
 export const tableOf = (setup: Scenario, withoutPurchases = false): RiskTable =>
-  runToCompletion(riskTableOf({ setup, withoutPurchases }, pricesOf));
+  runToCompletion(riskTableOf({ setup, withoutPurchases }));
 
 export const cellAt = (table: Pick<RiskTable, 'columns'>, service: string, failure: Cell['failure']): Cell =>
   cellsIn(table).find((it) => it.service === service && it.failure === failure)!;
 
 /** Returns a change that protects a setup, with its price and the setup that has it. */
-export const offerFor = (kind: ProtectionKind, setup: Scenario, terabytes: number) => {
-  const { scenario, ...offer } = protectionsFor(setup, terabytes).find((it) => it.kind === kind)!;
+export const offerFor = (kind: ProtectionKind, setup: Scenario) => {
+  const { scenario, ...offer } = protectionsFor(new Biller(setup)).find((it) => it.kind === kind)!;
   return { ...offer, setup: scenario()! };
 };
 

@@ -1,0 +1,75 @@
+/** Applies what the user has entered to a bill: unit prices, and own lines. */
+import { COLUMN_NAMES } from '../../../simulation/domain/targets/options.ts';
+import {
+  type BillLine,
+  type BillItem,
+  lineOf,
+  type Bill,
+  item,
+  withLines,
+  type LineKey,
+  isYearly,
+  amountOf,
+} from './bill.ts';
+import type { TypedPrice, OwnLine, ProposalEntries } from '../../../simulation/domain/targets/proposal.ts';
+import { amountText, isLeftOut } from '../../../simulation/domain/business-figures/amount-text.ts';
+
+const isOwn = ({ key }: BillLine): boolean => key === 'own' || key === 'ownYearly';
+
+/** A line that has other typed prices gets its estimates back first. */
+export const withTypedPrices = (line: BillLine, typed: readonly TypedPrice[] = []): BillLine => {
+  const items = line.items.map(({ estimate, ...it }): BillItem => {
+    const [unitPrice, ours] = [
+      typed.find((one) => one.item === it.label)?.unitPrice,
+      estimate ?? it.unitPrice,
+    ];
+    return unitPrice === undefined ? { ...it, unitPrice: ours } : { ...it, unitPrice, estimate: ours };
+  });
+  return lineOf(line.key, items, line.label);
+};
+
+/** A line of Today is part of the upkeep, which every option has too. */
+export const countsIn = ({ option }: OwnLine, name: string): boolean =>
+  option === undefined ? name !== COLUMN_NAMES.today : option === name || option === COLUMN_NAMES.today;
+
+/** Returns the bill of the option with this name. Entries that the bill has already are replaced. */
+export const withEntries = (
+  bill: Bill,
+  name: string,
+  { unitPrices, ownLines = [] }: ProposalEntries = {},
+): Bill => {
+  const itemsOf = (isEachYear: boolean) =>
+    ownLines.flatMap((it) =>
+      countsIn(it, name) && Boolean(it.yearly) === isEachYear
+        ? item(it.item, it.unitPrice ?? 0, it.quantity)
+        : [],
+    );
+  return withLines(bill, [
+    ...bill.lines.flatMap((line) => (isOwn(line) ? [] : withTypedPrices(line, unitPrices))),
+    lineOf('own', itemsOf(false)),
+    lineOf('ownYearly', itemsOf(true)),
+  ]);
+};
+
+export type BillRow = BillItem & { key: LineKey; isOwn: boolean; now: number; perYear: number };
+
+export const billRowsOf = ({ lines }: Bill): BillRow[] =>
+  lines.flatMap((line) =>
+    line.items.map((it) => ({
+      ...it,
+      key: line.key,
+      isOwn: isOwn(line),
+      now: isYearly(line.key) ? 0 : amountOf(it),
+      perYear: isYearly(line.key) ? amountOf(it) : 0,
+    })),
+  );
+
+/** With up to three decimals, and none that is zero. */
+export const exactText = (value: number): string =>
+  value.toLocaleString('en-US', { maximumFractionDigits: 3 });
+
+/** Like `amountText`, with the cents of a price that has some. */
+export const unitPriceText = (price: number, currency: string): string => {
+  const whole = amountText(Math.trunc(price), currency);
+  return Number.isInteger(price) || isLeftOut(currency) ? whole : whole + price.toFixed(2).slice(-3);
+};

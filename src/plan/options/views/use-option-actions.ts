@@ -1,0 +1,86 @@
+/** What the user can do with an option. Each change opens the datacenter anew, and Undo takes it back. */
+import type { StoredOption, Scenario } from '../../../simulation/domain/scenario.ts';
+import { type PlanOption, ownKeyOf } from '../model/option.ts';
+import {
+  type EditedOption,
+  MAX_OPTIONS,
+  freeOptionName,
+  optionNameProblem,
+} from '../../../simulation/domain/targets/options.ts';
+import type { OptionsRun } from './use-options.ts';
+import { useNotify } from '../../../console/ui/layout/notices.tsx';
+import { useReadOnly } from '../../../console/store/selectors/rows.ts';
+import { useReplacement } from '../../../console/api-hooks/commands.ts';
+import { keptOnVmware, movedToHyperV } from '../../../simulation/replay/setup/platform.ts';
+
+/** Each rejects with the reason if nothing was changed. */
+export type OptionTools = {
+  /** Adds an option, puts it in the place of the one it `replaces`, or with null removes that. */
+  store: (option: StoredOption | null, replaces?: string) => Promise<unknown>;
+  open: (setup: Scenario) => Promise<unknown>;
+  build: (option: PlanOption, today: Scenario) => Promise<unknown>;
+  edit: (option: EditedOption) => void;
+};
+
+export const useOptionActions = (
+  tools: OptionTools,
+  { setup, entries }: OptionsRun,
+  onShow: (key: string | null) => void,
+) => {
+  const [notify, readOnly] = [useNotify(), useReadOnly()];
+  const { mutateAsync, isPending } = useReplacement((work: () => Promise<unknown>) => work());
+  const attempt = (work: () => Promise<unknown>) =>
+    void mutateAsync(work).catch(({ message }: Error) =>
+      notify({ kind: 'error', title: 'Nothing was changed', text: message }),
+    );
+  const storedOf = (name: string) => setup!.options!.find((it) => it.name === name)!;
+  /** Own lines refer to their option by its name. */
+  const replace = (name: string, next: StoredOption | null) =>
+    attempt(async () => {
+      const ownLines = entries.entries.ownLines?.flatMap((it) =>
+        it.option === name ? (next ? { ...it, option: next.name } : []) : it,
+      );
+      onShow(next && ownKeyOf(next.name));
+      await tools.store(next, name);
+      if (ownLines) entries.change({ ownLines });
+    });
+  const isFull = (setup?.options?.length ?? 0) >= MAX_OPTIONS;
+  return {
+    disabled: readOnly ?? (isPending || !setup ? 'Wait until the work in progress is finished.' : undefined),
+    editCopy: (wanted: string, from: Scenario) =>
+      isFull
+        ? notify({
+            kind: 'error',
+            title: 'No option was added',
+            text: `A datacenter can have ${MAX_OPTIONS} options. Delete one first.`,
+          })
+        : tools.edit({ name: freeOptionName(wanted, setup!.options), setup: from }),
+    edit: ({ name, setup: own }: PlanOption) => tools.edit({ name, replaces: name, setup: own }),
+    tryIt: ({ name, setup: own }: PlanOption) =>
+      attempt(() =>
+        tools.open({ ...own, name: `${own.name.slice(0, 36)}: ${name}`, runbook: setup!.runbook }),
+      ),
+    build: (option: PlanOption) =>
+      attempt(() => {
+        onShow(null);
+        return tools.build(option, setup!);
+      }),
+    rename: (name: string, next: string) => {
+      const problem = optionNameProblem(
+        next,
+        setup!.options!.filter((it) => it.name !== name),
+      );
+      if (problem) notify({ kind: 'error', title: 'The option keeps its name', text: problem });
+      else
+        replace(name, { ...storedOf(name), name: next, setup: { ...storedOf(name).setup, realNames: true } });
+    },
+    remove: (name: string) => replace(name, null),
+    setPlatform: ({ name, setup: own }: PlanOption, staysOnVmware: boolean) =>
+      replace(name, {
+        ...storedOf(name),
+        setup: staysOnVmware ? keptOnVmware(own, setup!) : movedToHyperV(own),
+      }),
+  };
+};
+
+export type OptionActions = ReturnType<typeof useOptionActions>;

@@ -1,4 +1,4 @@
-/** The time for a recovery plan of 120 virtual machines, for Cost's prices and questions, and for a healthy diagnosis. */
+/** The time for a recovery plan of 120 virtual machines and for a healthy diagnosis. */
 import { readFileSync } from 'node:fs';
 import { createDiagnoser } from '../src/simulation/engine/answers/diagnosis/diagnose.ts';
 import { createEngine } from '../src/simulation/engine/engine.ts';

@@ -14,7 +14,7 @@ export type ViewTitle =
   | 'Jobs'
   | 'Services'
   | 'Risks'
-  | 'Cost'
+  | 'Options'
   | 'Validation'
   | 'Events'
   | 'Outages';
@@ -27,7 +27,7 @@ type Reproduction = { at: number; commands: unknown[]; datacenter: { startsAt: s
 const SHARED = {
   'Jobs and Events': ['Jobs', 'Events', 'Outages'],
   Storage: ['Storage', 'Backups'],
-  Plan: ['Risks', 'Cost'],
+  Plan: ['Risks', 'Options'],
 };
 
 const GRIDS = {

@@ -2,10 +2,10 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { settled } from './layout.ts';
 
-const LIMITS = { words: 200, wordsOfRisks: 220, wordsWithQuestions: 230, controls: 20 };
+const LIMITS = { words: 200, wordsOfRisks: 220, wordsOfOptions: 300, controls: 20 };
 
 /**
- * Runs in the page, so that it must not use anything from outside. A picture, a list, a question, the presets or the cells of Cost
+ * Runs in the page, so that it must not use anything from outside. A picture, a list, a question, the presets or the cells of Options
  * are one control, the words of a list do not count, and the tab of the open page is no control.
  */
 export const countIn = (main: Element) => {
@@ -29,8 +29,8 @@ export const countIn = (main: Element) => {
       .map(
         (one) =>
           one.closest<HTMLElement>(
-            one.matches('.design-result')
-              ? 'tbody'
+            one.matches('.options td *')
+              ? 'table'
               : '.map-marked, .wiring, .target-presets, .cost-question, [role=radiogroup], .break-faults [role=tablist], .orders-many, .draft-stepper',
           ) ?? one,
       ),
@@ -52,7 +52,7 @@ export const expectWithinLimits = async (page: Page, what: string): Promise<void
   await settled(page);
   const { words, controls, scrolling } = await page.locator('main.app-view').evaluate(countIn);
   const usual = (await riskTable(page).isVisible()) ? LIMITS.wordsOfRisks : LIMITS.words;
-  const maxWords = (await page.locator('.cost-questions').isVisible()) ? LIMITS.wordsWithQuestions : usual;
+  const maxWords = (await optionTable(page).isVisible()) ? LIMITS.wordsOfOptions : usual;
   expect.soft(words.length, `${what}: ${words.join(' ')}`).toBeLessThanOrEqual(maxWords);
   expect.soft(controls.length, `${what}: ${controls.join(' | ')}`).toBeLessThanOrEqual(LIMITS.controls);
   expect.soft(scrolling, `${what} scrolls`).toEqual([]);
@@ -94,15 +94,25 @@ export const openRunbook = async (page: Page, failure: string): Promise<void> =>
 export const backToRisks = (page: Page): Promise<void> =>
   page.getByRole('button', { name: '‹ Risks' }).click();
 
-/** Waits until Cost has played every design, and has tried the answers to the facts of an import. */
+export const optionTable = (page: Page): Locator => page.getByRole('table', { name: 'Options', exact: true });
+
+export const bestTotal = (page: Page): Locator => page.locator('[data-best] .option-total');
+
+/** Opens the changes and the bill of a column. */
+export const openOption = async (page: Page, name: string): Promise<Locator> => {
+  await page.getByRole('button', { name, exact: true }).click();
+  return page.getByRole('dialog', { name, exact: true });
+};
+
+/** Waits until Options has played every column, and has tried the answers to the facts of an import. */
 export const compared = async (page: Page): Promise<void> => {
-  await page.locator('.design-price').first().waitFor();
+  await page.locator('.option-total').first().waitFor();
   await page.getByRole('progressbar').first().waitFor({ state: 'hidden', timeout: 0 });
 };
 
 export const choosePreset = async (page: Page, name: 'Basic' | 'Standard' | 'Critical'): Promise<void> => {
   await page.getByRole('group', { name: 'Presets' }).getByRole('button', { name }).click();
-  await page.getByLabel('Lost work allowed').waitFor();
+  await bestTotal(page).waitFor({ timeout: 0 });
   await compared(page);
 };
 

@@ -54,8 +54,8 @@ const collisionsIn = (part: Element): string[] => {
   );
 };
 
-/** Each sheet of the decision fits one page, none of its texts collide, and all are readable. */
-export const expectPaper = async (page: Page, pages: number): Promise<void> => {
+/** Each sheet of a paper fits one page, none of its texts collide, and all are readable. By default, there are no other pages. */
+export const expectPaper = async (page: Page, pages?: number): Promise<void> => {
   const window = page.viewportSize()!;
   await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
   await page.setViewportSize(PAPER);
@@ -65,9 +65,17 @@ export const expectPaper = async (page: Page, pages: number): Promise<void> => {
     expect((await sheet.boundingBox())!.height).toBeLessThanOrEqual(PAPER.height);
     expect(await sheet.evaluate(collisionsIn)).toEqual([]);
   }
-  for (const text of await page.getByRole('article', { name: 'Decision' }).allInnerTexts())
+  for (const text of await page.getByRole('article', { name: 'Proposal', exact: true }).allInnerTexts())
     expect(text.split(/\s+/).length).toBeLessThanOrEqual(325);
-  for (const format of ['A4', 'Letter']) expect(pagesIn(await page.pdf({ format }))).toBe(pages);
+  const expected = pages ?? (await page.locator('.decision').count());
+  for (const format of ['A4', 'Letter']) expect(pagesIn(await page.pdf({ format }))).toBe(expected);
   await page.emulateMedia({ media: null });
   await page.setViewportSize(window);
+};
+
+/** Opens the report from Options, and returns page 1 of the proposal. */
+export const openProposal = async (page: Page): Promise<Locator> => {
+  await page.getByRole('button', { name: 'Print the proposal…' }).click({ timeout: 0 });
+  await readyReport(page);
+  return page.getByRole('article', { name: 'Proposal', exact: true });
 };

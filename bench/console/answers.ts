@@ -7,7 +7,7 @@ import { withPage } from '../chromium.ts';
 import { infoRow, type Row } from '../row.ts';
 import { openLarge, put, startRisks, withWarmServer, type Measure } from './page.ts';
 import { goTo, LIMIT_MS, timeUntil, type Sight } from './stopwatch.ts';
-import { PRICES, VERDICT } from './waits.ts';
+import { PRESETS_SHOWN, VERDICT } from './waits.ts';
 
 type Answer = {
   what: string;
@@ -100,13 +100,13 @@ export const ANSWERS: readonly Answer[] = [
   talk('the talk for a board', 'ten-minutes-for-a-board'),
   talk('the story of a dead node', 'a-dead-node'),
   { what: 'Risks, verdict', sight: VERDICT, start: ({ page }) => startRisks(page) },
-  { what: 'Cost, first prices', sight: PRICES, start: ({ page }) => goTo(page, '#/cost') },
+  { what: 'Options, presets', sight: PRESETS_SHOWN, start: ({ page }) => goTo(page, '#/cost') },
   {
-    what: 'Cost, recommendation',
-    sight: ['main:has(.cost-target)', '', '[role=progressbar], progress'],
+    what: 'Options, recommendation',
+    sight: ['main:has([data-best])', '', '[role=progressbar], progress'],
     start: click(/^Standard/),
   },
-  section('Decision'),
+  section('Proposal'),
   section('All failures'),
   dialog('Learn', click(/^Learn$/), '#/library'),
   {

@@ -69,5 +69,5 @@ export const abandoned = afterStart(async (page, browser) => {
     await goTo(page, `#/${view}`);
     await sleep(2 * SECOND);
   }
-  return [await rowOf(browser, 'the browser after leaving Risks and Cost of 1,600 VMs')];
+  return [await rowOf(browser, 'the browser after leaving Risks and Options of 1,600 VMs')];
 });

@@ -3,7 +3,6 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser, Locator, Page } from '@playwright/test';
 import { Lab } from '../../e2e/console.ts';
 import { importWeak } from '../../e2e/inventories.ts';
-import { compared } from '../../e2e/plan.ts';
 import { withPage } from '../chromium.ts';
 import { infoRow, type Row } from '../row.ts';
 import { withWarmServer, type Measure } from './page.ts';
@@ -15,7 +14,8 @@ const KILL: Sight = ['[role=dialog], [role=alertdialog]', 'the last one back'];
 const FATE: Sight = ['.vm-wide, .vm-fate', 'available again'];
 /** The line for screen readers, which has the verdict once all failures and fixes are played. */
 export const VERDICT: Sight = ['main p.ui-visually-hidden[role=status]', '.'];
-export const PRICES: Sight = ['.design-price', String.raw`\d`];
+export const PRESETS_SHOWN: Sight = ['.target-presets', 'Standard'];
+const RECOMMENDATION: Sight = ['main:has([data-best])', ''];
 const QUESTIONS: Sight = ['main:has(.cost-question)', '', '[role=progressbar], progress'];
 
 /** How long a visitor looks at the first screen, and then at the view with the control: five seconds in all. */
@@ -50,14 +50,13 @@ export const WAITS: Record<string, (page: Page) => Promise<number>> = {
   'If its host fails, on opening Virtual Machines': (page) =>
     afterClick(linkTo(page, 'Virtual Machines'), FATE),
   'the verdict of Risks': (page) => afterClick(linkTo(page, 'Plan'), VERDICT),
-  'the first prices of Cost': async (page) => {
-    await sleep(READS_MS);
-    return timeUntil(page, PRICES, () => goTo(page, '#/cost'));
+  'the recommendation of Options': async (page) => {
+    await goTo(page, '#/cost');
+    return afterClick(page.getByRole('button', { name: /^Standard/ }), RECOMMENDATION);
   },
-  'the questions of Cost, after an import': async (page) => {
+  'the questions of Options, after an import': async (page) => {
     await importWeak(new Lab(page));
     await goTo(page, '#/cost');
-    await compared(page);
     return afterClick(page.getByRole('button', { name: /^Standard/ }), QUESTIONS);
   },
 };

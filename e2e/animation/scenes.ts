@@ -19,7 +19,7 @@ import { openCard, openDrill, takeTicket } from '../drills.ts';
 import { send, VINFO } from '../inventories.ts';
 import { newDatacenter, pasteText, setupCell, toSetup, typeKeys } from '../new-datacenter.ts';
 import { analyzed, choosePreset, openFold, openRunbook } from '../plan.ts';
-import { openReport, readyReport } from '../report.ts';
+import { openProposal, openReport } from '../report.ts';
 import { Stage } from '../stage.ts';
 import { dropFiles, editorOf, forTrainers, healEverything, press } from '../trainer.ts';
 import { onPaper, picture, withMargin } from './picture.ts';
@@ -283,13 +283,11 @@ picture('talk', {}, async ({ page }) => {
 
 picture('incident', { file: twoLost, at: 12 * MINUTE }, async ({ lab }) => onPaper(await openReport(lab)));
 
-picture('decision', {}, async ({ lab, page, view }) => {
+picture('decision', {}, async ({ lab, page }) => {
   await openOn2025(lab);
-  await lab.show('Cost');
+  await lab.show('Options');
   await choosePreset(page, 'Standard');
-  await press(view, 'Report…');
-  await readyReport(page);
-  return onPaper(page.getByRole('article', { name: 'Decision' }));
+  return onPaper(await openProposal(page));
 });
 
 // Weigh a design and its cost
@@ -332,14 +330,14 @@ picture('continuity', { file: sample('wholesaler') }, async ({ lab, page, view }
 
 picture('plan', {}, async ({ lab, page, view }) => {
   await openOn2025(lab);
-  await lab.show('Cost');
+  await lab.show('Options');
   await choosePreset(page, 'Standard');
   return view;
 });
 
 picture('years', { file: sample('two-node') }, async ({ lab, page }) => {
   await page.setViewportSize(TALL);
-  await lab.show('Cost');
+  await lab.show('Options');
   const fold = await openFold(page, 'Averages');
   await fold.getByRole('button', { name: 'Simulate 1,000 years' }).click();
   await fold.getByText('Finished 1,000 years.').waitFor({ timeout: 0 });

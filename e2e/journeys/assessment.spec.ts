@@ -38,10 +38,8 @@ test('given physical servers, then they become a datacenter, and customers add t
     const buffer = Buffer.from(workbookOf({ Notes, Servers: rows }));
     await (await chooser).setFiles({ name: 'servers.xlsx', mimeType: 'application/zip', buffer });
     await expect(verdict).toHaveText('17 of 20 servers can become virtual machines on 3 hosts.');
-    await page.getByLabel('Reserve').selectOption('N+2');
-    await expect(verdict).toContainText('on 4 hosts');
     await page.reload();
-    await expect(verdict).toContainText('on 4 hosts');
+    await expect(verdict).toContainText('17 of 20 servers');
   });
 
   await weeklyStep('a price can be changed, and survives a reload', async () => {

@@ -34,7 +34,7 @@ const VIEWS: readonly ViewTitle[] = [
   'Events',
   'Outages',
   'Risks',
-  'Cost',
+  'Options',
   'Validation',
   'Overview',
 ];

@@ -30,7 +30,7 @@ const VIEWS: [key: string, content: Content][] = [
   ['8', view('Events')],
   ['9', view('Outages')],
   ['w', view('Risks')],
-  ['c', view('Cost')],
+  ['c', view('Options')],
   ['a', view('Assessment')],
   ['1', view('Overview')],
 ];
@@ -138,7 +138,7 @@ test('given a first visit, then the frame is quiet, and its controls come when t
       await lab.show('Risks');
       await expect(page.getByRole('navigation', { name: 'Related views' }).getByRole('link')).toHaveText([
         'Risks',
-        'Cost',
+        'Options',
       ]);
       await page.getByRole('button', { name: 'Report…' }).first().click();
       const report = dialog('Report')(lab);

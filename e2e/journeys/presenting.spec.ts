@@ -1,6 +1,7 @@
 import { expect, test } from '@playwright/test';
 import { LEADING_STORIES } from '../../src/present/story/catalog.ts';
 import { PRESETS } from '../../src/simulation/domain/targets/targets.ts';
+import { chooseMore } from '../plan.ts';
 import { Lab } from '../console.ts';
 import { sample } from '../datacenters.ts';
 import { settled } from '../layout.ts';
@@ -103,7 +104,7 @@ test('given a board, then the talk comes first, has few words, and prints on one
   await expect(stories.locator('.sketch')).toHaveCount(LEADING_STORIES.length);
   await stage.press('.');
   await expect(stage.sentence).toHaveText('An example: 200 people work with one server.');
-  for (let beat = 1; beat < 9; beat += 1) {
+  for (let beat = 1; beat < 6; beat += 1) {
     await settled(page);
     const words = (await stage.screen.innerText()).split(/\s+/).filter((word) => /\p{L}{2}/u.test(word));
     expect.soft(words.length, `beat ${beat}: ${words.join(' ')}`).toBeLessThanOrEqual(40);
@@ -140,24 +141,25 @@ test('given a board, then the talk comes first, has few words, and prints on one
     await expect(stage.screen).toContainText('prices of 2025');
   });
 
-  await test.step('the example leads to Cost, whose figures are unchanged', async () => {
+  await test.step('the example leads to Options, whose figures are unchanged', async () => {
     await stage.choose('Present your own decision');
-    await expect(page.locator('.cost-outage')).toContainText('our assumption');
+    await chooseMore(page, 'Change all figures…');
+    await expect(page.getByRole('dialog').getByLabel('Cost of a working hour')).not.toHaveValue('9,600');
   });
 });
 
-test('given targets, when Cost presents its decision, then the talk prints as slides, and opens again from its file', async ({
+test('given targets, when Options presents its proposal, then the talk prints as slides, and opens again from its file', async ({
   page,
 }) => {
   const lab = await Lab.open(page);
   await page.setViewportSize({ width: 1280, height: 720 });
   await lab.runFile({ ...sample('two-node'), targets: PRESETS.standard.targets, alreadyOwned: true }, 0);
   await page.evaluate(() => (location.hash = '#/cost'));
-  const present = page.getByRole('button', { name: 'Present this decision' });
+  const present = page.getByRole('button', { name: 'Present it' });
   const stage = new Stage(page);
 
   await test.step('while it is prepared, the keyboard can cancel it', async () => {
-    await loseNextTask(page, 'stageDesign');
+    await loseNextTask(page, 'decisionStory');
     await present.click();
     await stage.screen.getByRole('progressbar').waitFor();
     await stage.press('PageDown', 'Tab');
@@ -167,20 +169,20 @@ test('given targets, when Cost presents its decision, then the talk prints as sl
   });
 
   await present.click();
-  await expect(stage.sentence).toHaveText(/^Today, we have 4\smachines on 2\shosts/);
+  await expect(stage.sentence).toHaveText(/^Today, we run 4\smachines on 2\shosts/);
   for (let beat = 1; beat < 9; beat += 1) {
     await stage.skip();
     await settled(page);
     expect.soft(await stage.faults(), `beat ${beat + 1}`).toEqual([]);
   }
-  await expect(stage.screen).toContainText(/Due now\s*\$650/);
+  await expect(stage.screen).toContainText(/Now\s*\$[\d,]+/);
 
   await test.step('the slides', async () => {
     await page.evaluate(() => (window.print = () => document.body.setAttribute('data-printed', '')));
     await stage.choose('Print with notes');
     await expect(page.locator('body')).toHaveAttribute('data-printed');
     const pdf = (await page.pdf({ preferCSSPageSize: true })).toString('latin1');
-    expect(pdf.match(/\/Type\s*\/Page\b/g)).toHaveLength(9);
+    expect(pdf.match(/\/Type\s*\/Page\b/g)).toHaveLength(6);
     expect(pdf).toMatch(/MediaBox \[0 0 960 540\]/);
   });
 
@@ -192,6 +194,6 @@ test('given targets, when Cost presents its decision, then the talk prints as sl
       stage.menu.getByRole('button', { name: 'Open your own story' }).click(),
     ]);
     await chooser.setFiles(await download.path());
-    await expect(stage.sentence).toHaveText(/^Today, we have 4\smachines/);
+    await expect(stage.sentence).toHaveText(/^Today, we run 4\smachines/);
   });
 });

@@ -112,8 +112,10 @@ test('given each kind of design, then Risks stays within its limits, and a fix i
     await chooseFailure(page, 'Host or switch');
     await expect(card).toContainText(/\$[\d,]+/);
     const promised = await card.locator('.risks-change > :last-child').textContent();
-    await card.getByRole('button', { name: 'Add the second switch' }).click();
-    await page.getByRole('button', { name: 'Undo the last change' }).waitFor();
+    await card.getByRole('button', { name: 'Open as an option' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'We built this' }).click();
+    await page.getByRole('columnheader', { name: /^Earlier setup/ }).waitFor();
+    await lab.show('Risks');
     await analyzed(page);
     await chooseFailure(page, 'Host or switch');
     await expect(chosenCells.filter({ hasText: '~' })).toHaveCount(0);

@@ -1,10 +1,10 @@
-/** From the page Cost to a thousand years, in real workers. */
+/** From the page Options to a thousand years, in real workers. */
 import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
 import { openFold } from '../plan.ts';
 import { poolWorkers } from '../pool.ts';
 
-test('given the page Cost, when years are simulated and canceled, then the figures so far stay until the datacenter changes', async ({
+test('given the page Options, when years are simulated and canceled, then the figures so far stay until the datacenter changes', async ({
   page,
 }) => {
   const lab = await Lab.open(page, '#/virtual-machines');

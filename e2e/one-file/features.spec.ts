@@ -4,7 +4,7 @@ import { debriefOf } from '../debrief.ts';
 import { openCard, openDrill, takeTicket } from '../drills.ts';
 import { importWeak } from '../inventories.ts';
 import { openFile, type OpenedFile } from '../one-file.ts';
-import { choosePreset } from '../plan.ts';
+import { chooseMore, choosePreset } from '../plan.ts';
 import { openReport } from '../report.ts';
 import { Stage } from '../stage.ts';
 
@@ -42,9 +42,9 @@ test('given an import, then it gets its recommendation, and its names are stored
   file: { page, lab },
 }) => {
   await importWeak(lab);
-  await lab.show('Cost');
+  await lab.show('Options');
   await choosePreset(page, 'Standard');
-  await expect(page.locator('.planning-headline')).toContainText(/moving to Hyper-V costs .*\$[\d,]+/i);
+  await expect(page.locator('.planning-headline')).toContainText(/costs \$[\d,]+/);
   await expect(lab.statusBar).toContainText('Real names stay in memory');
 
   await page.keyboard.press('Alt+p');
@@ -74,9 +74,13 @@ test('given an import, then it gets its recommendation, and its names are stored
 test('given a sample, when an amount is entered, then it is stored only with a consent that outlasts a crash', async ({
   file: { page, lab },
 }) => {
-  await lab.show('Cost');
-  await page.getByLabel('Cost of a working hour').fill('987654');
-  await page.keyboard.press('Enter');
+  const enterCost = async (amount: string) => {
+    await lab.show('Options');
+    await chooseMore(page, 'Change all figures…');
+    await page.getByLabel('Cost of a working hour').fill(amount);
+    await page.keyboard.press('Enter');
+  };
+  await enterCost('987654');
   await expect(lab.statusBar).toContainText('as do your amounts');
   await lab.openDatacenter('Two nodes on a shared SAS array');
   expect(await everythingStored(page)).not.toContain('987654');
@@ -86,9 +90,7 @@ test('given a sample, when an amount is entered, then it is stored only with a c
   // A crash loses what local storage has not written yet.
   await page.evaluate(() => localStorage.clear());
   await page.reload();
-  await lab.show('Cost');
-  await page.getByLabel('Cost of a working hour').fill('876543');
-  await page.keyboard.press('Enter');
+  await enterCost('876543');
   await expect.poll(() => everythingStored(page)).toContain('876543');
 });
 

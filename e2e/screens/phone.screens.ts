@@ -22,10 +22,10 @@ tour('phone: views', async ({ page, lab, look }) => {
     ),
     46_000,
   );
-  for (const view of ['Overview', 'Risks', 'Cost']) {
+  for (const view of ['Overview', 'Risks', 'Options']) {
     await showView(page, view);
     if (view === 'Risks') await analyzed(page);
-    if (view === 'Cost') await choosePreset(page, 'Standard');
+    if (view === 'Options') await choosePreset(page, 'Standard');
     await look(`phone-${view.toLowerCase().replace(' ', '-')}`);
   }
   for (const view of LISTS) {

@@ -36,10 +36,10 @@ for (const [machines, hosts] of [
       },
       0,
     );
-    await lab.show('Cost');
-    await page.getByRole('button', { name: 'Present this decision' }).click({ timeout: ALL_DESIGNS_MS });
+    await lab.show('Options');
+    await page.getByRole('button', { name: 'Present it' }).click({ timeout: ALL_DESIGNS_MS });
     const stage = new Stage(page);
-    await stage.sentence.filter({ hasText: /^Today|^We need/ }).waitFor({ timeout: ALL_DESIGNS_MS });
+    await stage.sentence.filter({ hasText: /^Today|^We plan/ }).waitFor({ timeout: ALL_DESIGNS_MS });
     await expect(stage.sentence).toContainText(machines.toLocaleString('en-US'));
     const beats = await stage.screen.getByRole('navigation', { name: 'Beats' }).getByRole('button').count();
     const sheet: Picture[] = [];

@@ -13,7 +13,7 @@ tour('weak points: against targets, and the paper', async ({ page, lab, look }) 
   await page.getByRole('table', { name: 'Targets of the datacenter' }).waitFor();
   await look('weak-points-targets-dialog');
   await page.keyboard.press('Escape');
-  await lab.show('Cost');
+  await lab.show('Options');
   await page.getByRole('button', { name: 'Report…' }).click();
   await readyReport(page);
   await look('report-decision');

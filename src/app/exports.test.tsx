@@ -51,6 +51,7 @@ import { ConsoleReport } from './dialogs/report.tsx';
 import { DEFAULT_HOSTS } from '../plan/assessment/model/hosts.ts';
 import { optionsOf } from '../plan/options/worker/testing/exports.ts';
 import { bestIn } from '../plan/options/model/comparison.ts';
+import { PRESETS } from '../simulation/domain/targets/targets.ts';
 
 type Lab = Awaited<ReturnType<typeof openMarkedConsole>>;
 let lab: Lab;
@@ -317,11 +318,12 @@ const OWN: Record<string, [ExportSetup, 'amounts'?]> = {
   'a report as Markdown': [report('Save as Markdown'), 'amounts'],
   'a report as CSV': [report('Save as CSV')],
   'a printed report': [report('Print report'), 'amounts'],
-  'a printed validation and decision': [
+  'a printed validation and proposal': [
     async () => {
       await show(<ConsoleReport {...REPORT} files={lab.later} section="validation" />);
-      fireEvent.click(await screen.findByLabelText('Decision'));
-      await screen.findByRole('article', { name: 'Comparison' });
+      await lab.link.send('setTargets', PRESETS.basic.targets);
+      fireEvent.click(await screen.findByLabelText('Proposal'));
+      await screen.findByRole('article', { name: 'Proposal' }, { timeout: 30_000 });
       return () => press('Print report');
     },
     'amounts',
@@ -368,7 +370,7 @@ const SETUPS: Record<ExportKind, Record<string, ExportSetup>> = {
   datacenterPage: { Share: share('An HTML file') },
   link: { Share: share('A link') },
   replayLink: { Report: report('Copy replay link') },
-  storyPage: { 'a decision': talk('Share the story…') },
+  storyPage: { 'a proposal': talk('Share the story…') },
   drillFile: {
     'a trainer': button(() => <SendDrill file={drill} />, 'Save as JSON file'),
     'On call': button(() => <SendDrill file={night} />, 'Save as JSON file'),

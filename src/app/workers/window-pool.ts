@@ -23,7 +23,7 @@ export const createWindowPool = (): Pool =>
   new Pool({
     start,
     size: navigator.hardwareConcurrency,
-    // Risks and Cost each ask two questions at once.
+    // Risks and Options each ask two questions at once.
     spare: 2,
     // A worker needs about a second of processor time to load the engine. A short job is over sooner without further ones.
     aloneMs: 1_000,

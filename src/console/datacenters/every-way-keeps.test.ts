@@ -28,7 +28,7 @@ const WAYS: Record<string, (tab: Tab) => Promise<unknown>> = {
   'a question': async (tab) => tab.files.playLegs((await other(tab)).scenario, [], true),
   'a story or a watched failure': async (tab) =>
     tab.files.openAtEnd({ ...(await other(tab)).scenario, untilMs: 1_000 }),
-  'a design of Cost': async (tab) => tab.files.mine.openBeside((await other(tab)).scenario),
+  'a design of Options': async (tab) => tab.files.mine.openBeside((await other(tab)).scenario),
   'another version': async (tab) => tab.files.mine.openVersion(await other(tab), []),
   'My datacenters': async ({ files }) =>
     files.mine.openKept((await files.mine.list()).find(({ name }) => name.startsWith('Dell'))!.id),

@@ -1,4 +1,4 @@
-/** The boards of the stories beside the plan of Cost, and beside the arithmetic that a reader would do. */
+/** The boards of the stories beside the plan of Averages, and beside the arithmetic that a reader would do. */
 import { describe, expect, it } from 'vitest';
 import { amountText, roughText } from '../../simulation/domain/business-figures/amount-text.ts';
 import type { DesignKey } from '../../simulation/domain/business-figures/designs.ts';
@@ -13,7 +13,7 @@ import { BOARDS_OF_PLAN, compared } from './boards.ts';
 import { played, playedAsReleased } from './testing/files.ts';
 import { withBackup } from './rebuild.ts';
 
-/** What Cost shows after *continue in the console* and with the backup that it offers to assume, for all hosts or for some. */
+/** What Averages shows after *continue in the console* and with the backup that it offers to assume, for all hosts or for some. */
 const costOf = (scenario: Scenario, hosts?: RegExp) => {
   const engine = createEngine(scenario);
   for (const order of scenario.orders) {
@@ -51,7 +51,7 @@ describe.each([
 ])('given the story $title', ({ beats, plan, rival: key, often }) => {
   const [own, rival] = [designIn(plan, 'open'), designIn(plan, key)];
 
-  it('then the losses of each kind add up to the expected losses of Cost, and each is how often times how much', () => {
+  it('then the losses of each kind add up to the expected losses of Averages, and each is how often times how much', () => {
     const board = boardOf(beats, 'How often');
     expect(beats.map(({ screen }) => screen)).toContain(often);
     for (const [i, design] of [rival, own].entries()) {
@@ -67,7 +67,7 @@ describe.each([
     expect(each / years / column(board)[0]).toBeCloseTo(1, 1);
   });
 
-  it('then price and saving are the differences of Cost, and the break-even is where they meet', () => {
+  it('then price and saving are the differences of Averages, and the break-even is where they meet', () => {
     const [extra, saved] = column(boardOf(beats, 'Each year'));
     expectNear(extra, (own.price - rival.price) / 3);
     expectNear(saved, (rival.downtime - own.downtime) / 3);
@@ -100,7 +100,7 @@ it('given Ten workloads, then its boards call the rival as its pictures do', () 
 it('given Ten workloads, then its choice names the cheaper cluster that is down no longer', () =>
   expect(boardOf(ten.beats, 'The choice').heading).toContain('But a cluster of two gives less downtime'));
 
-it('given Quorum and the witness, then both designs have the price of Cost, and the witness adds nothing', () => {
+it('given Quorum and the witness, then both designs have the price of Averages, and the witness adds nothing', () => {
   const { beats, scenario } = played('quorum-and-the-witness');
   const price = amountText(Math.round(costOf(scenario, /[12]$/).designs[0].price / 3), '$');
   for (const { detail } of boardOf(beats, 'The choice').rows) expect(detail).toContain(`${price} a year`);
@@ -119,7 +119,7 @@ it('given VMware beside Hyper-V, then 2025 stands beside the moves that were sho
   expect(rows[3].cells[0].amount! - rows[1].cells[0].amount!).toBe(2 * 32 * 3 * (350 - 190));
 });
 
-it('given servers of today, then their licenses are those of Cost', () => {
+it('given servers of today, then their licenses are those of Averages', () => {
   const { beats, scenario } = played('the-same-jobs-on-hyper-v');
   const { platforms } = costOf(scenario);
   const { rows } = boardOf(beats, 'Licenses');

@@ -1,6 +1,6 @@
 /**
  * The stage's boards about money: the company, failure rates, price against savings, the break-even, and the choice.
- * Every amount is a yearly figure from Cost's plan, and all compare with one rival design. These are averages, so they
+ * Every amount is a yearly figure from the plan of Averages, and all compare with one rival design. These are averages, so they
  * recommend nothing.
  */
 import { amountText, roughText } from '../../simulation/domain/business-figures/amount-text.ts';
@@ -35,7 +35,7 @@ export type BoardWithFinding = { finding: string; board: Board };
 /** `label` names the design of the story, and `rivalLabel` its rival. */
 export type Comparison = { label?: string; rival?: DesignKey; rivalLabel?: string };
 
-/** The pictures of a story say "server" and "storage", where Cost says "host" and "array". */
+/** The pictures of a story say "server" and "storage", where Averages says "host" and "array". */
 const plainly = (text: string): string =>
   text
     .replaceAll(/\bhost(?=s?\b)/g, 'server')

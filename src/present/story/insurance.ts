@@ -1,4 +1,4 @@
-/** The figures of the boards `closing` and `average`: the outages that the story has played, and the prices and averages of Cost. */
+/** The figures of the boards `closing` and `average`: the outages that the story has played, and the prices and averages of Averages. */
 import { workingHoursIn } from '../../simulation/domain/business-figures/cost.ts';
 import { rivalsIn } from '../../simulation/domain/business-figures/plan-text.ts';
 import type { Insurance, InsuredOutage } from '../../simulation/domain/replay/insurance.ts';

@@ -89,7 +89,7 @@ const price = (scope: Scope): number => {
   return yearlyPriceIn(world, of === null ? undefined : new Set(hosts));
 };
 
-/** What it costs if machines wait for their site to be rebuilt, calculated as in the table of Cost. */
+/** What it costs if machines wait for their site to be rebuilt, calculated as in the table of Averages. */
 export const siteLossIn = ({ scenario, start }: Take, vms: readonly Pick<Vm, 'id'>[]): number => {
   const { world } = start().engine;
   const waits = new Map(

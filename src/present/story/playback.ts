@@ -1,4 +1,4 @@
-/** The parts of a beat that the talks about Cost and Risks both write. */
+/** The parts of a beat that the talks about Options and Risks both write. */
 import type { TimedAction } from '../../simulation/domain/scenario.ts';
 import type { SimMs } from '../../simulation/domain/units.ts';
 import { actionIn } from '../../simulation/scenario/to-file.ts';

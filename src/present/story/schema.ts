@@ -163,7 +163,7 @@ const comparison = z.strictObject({
   ).optional(),
   rival: oneOf(RIVALS)
     .optional()
-    .meta({ description: 'The design that boards compare it with; default: the rival of Cost' }),
+    .meta({ description: 'The design that boards compare it with; default: the rival of Averages' }),
   rivalLabel: textField(30, 'The name of "rival"').optional(),
 });
 

@@ -66,7 +66,7 @@ const renewed = ({ hosts, workloads, ...pool }: HostPool): HostPool => ({
   ),
 });
 
-/** The table of licenses of Cost, for the hosts of a side or for all. Null if the newest version cannot run the datacenter. */
+/** The table of licenses of Options, for the hosts of a side or for all. Null if the newest version cannot run the datacenter. */
 export const licenses = (scenario: Scenario, side?: StorySide): BoardWithFinding | null => {
   const world = engineOfToday(scenario)?.world;
   if (!world) return null;

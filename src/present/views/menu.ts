@@ -119,7 +119,7 @@ const takeAwayEntries = (
           !story.opened?.shared &&
           talk.story.beats.some(isClosing) && {
             label: 'Present your own decision…',
-            about: 'This story is an example. In Cost, choose your targets, then Present this decision.',
+            about: 'This story is an example. In Options, choose your targets, then Present it.',
             run: library.toCost,
           },
       )

@@ -143,7 +143,7 @@ describe('the figures on the stage', () => {
     const talk = endOf(TEN, 4);
     talk.ask(talk.story.beats[3].whatIfs[0]);
     talk.next();
-    // Nine hours from 09:00 are about the working day of Cost, $23,400.
+    // Nine hours from 09:00 are about the working day of Averages, $23,400.
     expect(shown(talk)).toEqual([
       expect.stringMatching(/^\$2,\d{3} Cost per hour/),
       expect.stringMatching(/^\$2[34],\d{3} Until the repair/),

@@ -71,7 +71,7 @@ export type StoryLibrary = {
     onUse: (entered: EnteredMoney) => void;
     onClose: () => void;
   }>;
-  /** Leaves the stage for Cost, where the talk about the open datacenter is written. */
+  /** Leaves the stage for Options, where the talk about the open datacenter is written. */
   toCost: () => void;
   /** Opens a scenario at its end, and keeps the datacenter that was open. */
   toConsole: (scenario: Scenario) => Promise<void>;

@@ -1,7 +1,6 @@
 /** The figure of Options for a destroyed site is what happens when the console breaks that site and follows its plan. */
 import { expect, it } from 'vitest';
 import { caseCellText, downReasonsText } from '../../plan/risks/model/text.ts';
-import { caseOf } from '../../plan/risks/worker/case-of.ts';
 import { savedAtStart } from '../../plan/risks/worker/job.ts';
 import { openForCases } from '../../plan/risks/worker/open.ts';
 import { findRemedy } from '../../plan/risks/worker/remedy.ts';
@@ -24,7 +23,7 @@ import type { FailureKind } from '../../simulation/domain/failures/strike.ts';
 import type { Cell } from '../../simulation/domain/failures/outcome.ts';
 import { rowCellOf, optionResultOf } from '../../plan/options/model/row-cell.ts';
 import type { ScenarioService } from '../../simulation/domain/services/settings.ts';
-import { caseOf } from '../random-runs/case-file.ts';
+import { caseOf } from '../../plan/risks/worker/case-of.ts';
 import { withPreset } from '../../plan/options/worker/testing/exports.ts';
 
 const cellOfRow = (setup: Scenario, failure: FailureKind = 'site'): Cell =>
@@ -114,11 +113,11 @@ it('given a file without a store, then a fire is unknown, and the doubt says wha
   ]);
 });
 
-it('given a machine outside all services without a backup, then its loss is a miss, and the tip names it', () => {
+it('given a machine outside all services without a backup, then its loss is a miss of Other machines', () => {
   const scenario = productDatacenter('wholesaler');
   const machines = scenario.vms.flatMap(({ name }) => (name === 'TEMP' ? [] : name));
   const cell = cellOfRow({ ...scenario, backupStores: [{ name: 'Cloud', outside: true, machines }] });
-  expect([cell.verdict, cell.service]).toEqual(['noCopy', 'TEMP']);
+  expect([cell.verdict, cell.service]).toEqual(['noCopy', 'Other machines']);
 });
 
 it('given ransomware, then only a store that is not online gives a time, which includes the containment', () => {

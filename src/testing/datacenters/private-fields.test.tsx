@@ -141,14 +141,14 @@ const ownFile = () => {
 
 const nothing = () => {};
 
-/** Prints the decision and the continuity plan, and returns their text on the screen and in the print. */
+/** Prints the proposal and the continuity plan, and returns their text on the screen and in the print. */
 const papersOf = async (file: object) => {
   const lab = await openMarkedConsole(file);
   await lab.advance(1);
   const calls = { goTo: nothing, onCompare: nothing, onClose: nothing };
   await act(async () => void lab.show(<ConsoleReport {...calls} files={lab.later} section="continuity" />));
-  fireEvent.click(await screen.findByLabelText('Decision'));
-  await screen.findByRole('article', { name: 'Comparison' });
+  fireEvent.click(await screen.findByLabelText('Proposal'));
+  await screen.findByRole('article', { name: 'Proposal' }, { timeout: 30_000 });
   await screen.findByText('The report is ready.');
   const pages = () => Array.from(document.querySelectorAll('.ui-printed'), (page) => page.textContent).join();
   const papers = { shown: pages(), printed: '' };

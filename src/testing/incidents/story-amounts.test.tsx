@@ -77,7 +77,7 @@ it.each([
 );
 
 it.each([undefined, { costOfHour: 1_000 }, { costOfWorkingHour: 500_000, dependencePercent: 80 }])(
-  'given the figures %o, then Ten workloads has the hour of Cost',
+  'given the figures %o, then Ten workloads has the hour of Averages',
   async (money) => {
     const { apiFetch } = await opened(withMoney(money));
     const plan = (await call(apiFetch, 'costPlan')).plan!;

@@ -12,7 +12,6 @@ export function PaperPage({
   subject,
   headline,
   detail,
-  list,
   children,
 }: {
   title: string;
@@ -22,7 +21,6 @@ export function PaperPage({
   subject?: ReactNode;
   headline: string;
   detail: string;
-  list?: ReactNode;
   children: ReactNode;
 }) {
   const name = useDatacenter(({ datacenter }) => datacenter?.name);
@@ -37,7 +35,6 @@ export function PaperPage({
       </header>
       <div>
         <h3>{headline.split(/(Hyper-V)/).map((part, i) => (i % 2 ? <span key={i}>{part}</span> : part))}</h3>
-        {list}
         <p className="report-lead">{detail}</p>
       </div>
       {children}

@@ -23,7 +23,7 @@ export function Table({ head: [title, ...columns], children }: { head: string[];
   );
 }
 
-type Row = { label: string; cells: string[]; isSum: boolean };
+type Row = { label: string; cells: ReactNode[]; isSum: boolean };
 
 /** A table of labeled figures. Renders nothing without rows. */
 export function PaperFigures({ head, rows }: { head: string[]; rows: readonly Row[] }) {

@@ -30,7 +30,12 @@ const scaleDown = (page: HTMLElement): void => {
 export const useOnePage = () => {
   const page = useRef<HTMLElement>(null);
   useEffect(() => {
-    const onPrint = () => scaleDown(page.current!);
+    const onPrint = () => {
+      // What is only on the screen must not be measured.
+      page.current!.toggleAttribute('data-measured', true);
+      scaleDown(page.current!);
+      page.current!.removeAttribute('data-measured');
+    };
     const onPrinted = () => page.current!.removeAttribute('data-short');
     addEventListener('beforeprint', onPrint);
     addEventListener('afterprint', onPrinted);

@@ -114,7 +114,7 @@ const QUERIES: Partial<Record<string, string>> = {
   plannedRatings: 'ramMB=1024',
 };
 
-/** Cost takes too long to ask for with each fault, and has its own test. */
+/** Options takes too long to ask for with each fault, and has its own test. */
 const READS = Object.entries(OPERATIONS)
   .filter(([name, { method }]) => method === 'GET' && !['openapi', 'packedList', 'costPlan'].includes(name))
   .map(([name, { path }]) => `GET ${path.replaceAll(/\{(\w+)\}/g, '$1:1')}?${QUERIES[name] ?? ''}`)
@@ -260,7 +260,7 @@ describe('given a host that lost power in a drill', () => {
     expect(shutDown).toEqual([{ ...warning, since: engine.world.hosts[host].power.since }]);
   });
 
-  it('when Cost is asked for, then it is that of the repaired datacenter, and nothing that leaves the worker names the fault', async () => {
+  it('when Options is asked for, then it is that of the repaired datacenter, and nothing that leaves the worker names the fault', async () => {
     const { api, plain, isRedacted } = await opened();
     const { value: saved } = (await plain.query('saved', { withState: true })) as { value: Answer<'saved'> };
     readState(saved);

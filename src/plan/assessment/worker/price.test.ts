@@ -37,25 +37,25 @@ it('given the sample with 2025, then 18 servers and 2 hosts cost what the price 
   });
   // A machine needs its administration on any hardware, so that part of a server's is left out.
   const ofServers = upkeep(18 * 5_000, 18 * (96_800 / 45 - 96_800 / 76), roomOf(18 * 2, 18 * 150));
-  const host = 15_000 - 16 * 125 - 256 * 8;
-  // The hosts, an array, a domain controller, two storage switches, one for heartbeats, and three more ports each.
-  const hardware = 3 * host + 30_000 + 5_000 + 2 * 8_000 + 2_000 + 9 * 250;
+  const host = 15_000 - 16 * 125 - 384 * 8;
+  // The hosts with four drives and three more ports each, a domain controller, and a switch for heartbeats.
+  const hardware = 2 * (host + 4 * 500 + 3 * 250) + 5_000 + 2_000;
   expect(price.ways).toMatchObject({
     keep: { hardware: 0, licenses: 0, setup: 0, ...ofServers },
     // One of the servers runs Linux.
     renew: { hardware: 18 * 5_000, licenses: 17 * 1_176, setup: 0, ...ofServers },
     hosts: {
       hardware,
-      licenses: 3 * (6_771 + 3_968) + 1_176,
-      setup: 65 * (24 + 4 + 18 * 4),
-      ...upkeep(hardware, (4 * 96_800) / 45, roomOf(3 * 2 + 3 + 2 + 3, 3 * 400 + 400 + 150 + 3 * 50)),
+      licenses: 2 * (6_771 + 3_968) + 1_176,
+      setup: 65 * (24 + 18 * 4),
+      ...upkeep(hardware, (3 * 96_800) / 45, roomOf(2 * 2 + 2 + 1, 2 * 400 + 150 + 50)),
     },
   });
   for (const { total, ...rows } of Object.values(price.ways)) expect(withTotal(rows).total).toBe(total);
   const [keep, renew, hosts] = Object.values(price.ways).map(({ total }) => total);
-  const [all, more, less] = [hosts, hosts - keep, renew - hosts].map((it) => it.toLocaleString('en-US'));
+  const [all, saved, less] = [hosts, keep - hosts, renew - hosts].map((it) => it.toLocaleString('en-US'));
   expect(assessedPriceText(price, plan).replaceAll(/\s/g, ' ')).toBe(
-    `In 3 years, the hosts cost $${all}. That is $${more} more than keeping the 18 servers, and $${less} less than buying new ones.`,
+    `In 3 years, the hosts cost $${all}. That is $${saved} less than keeping the 18 servers, and $${less} less than buying new ones.`,
   );
 });
 

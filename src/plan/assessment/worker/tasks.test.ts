@@ -87,7 +87,7 @@ describe('given the twenty sample servers', async () => {
 
   it('then the hosts are named with their size and their ratio', () => {
     expect(sizingStepsOf(assessment, plan)[0]).toBe(
-      '3 hosts, each with 16 logical processors and 32 GB: a ratio of 5.7 : 1.',
+      '3 hosts, each with 8 logical processors and 32 GB: a ratio of 5.7 : 1.',
     );
   });
 

@@ -8,11 +8,12 @@ import { alike, measured } from '../../risks/worker/testing/measured.ts';
 import { hasImportedHosts, onLocalDisks, findingsOf } from '../../../simulation/domain/import/findings.ts';
 import { onVersion } from '../../../simulation/scenario/move-to-version.ts';
 import { productDatacenter } from '../../../testing/datacenters/product-datacenters.ts';
-import { withEntries } from '../model/entries.ts';
+import { withEntries, billRowsOf } from '../model/entries.ts';
 import { textTableOf } from '../../../console/ui/grid/grid-table.ts';
 import { billListOf } from '../views/bill-list.ts';
 import { sum } from '../../../lib/format/numbers.ts';
 import { csvOf } from '../../../console/ui/grid/spreadsheet-text.ts';
+import { PROTECTIONS } from '../../../simulation/what-if/changes/backups.ts';
 
 const cluster = (hosts: number, each: number) => alike({ hosts, each, size: 4, cpu: 10, used: 10 });
 
@@ -163,4 +164,15 @@ it('given a bill with a formula as an own line, then its CSV file has plain numb
   const totals = table.slice(1).map((row) => Number(row.at(-1)));
   expect([sum(totals.slice(0, -1)), totals.at(-1)]).toEqual([bill.total, bill.total]);
   expect(csvOf(table)).toMatch(/'=1\+1"?,2,1000\.5,Entered,2001,0,2001/);
+});
+
+it('given disks inside a host, whether unused or in two sets, then none is billed as an array', () => {
+  const today = productDatacenter('wholesaler');
+  const [unused, twoSets] = [
+    { ...today, vms: today.vms.map((it) => ({ ...it, replica: undefined })) },
+    structuredClone(today),
+  ];
+  PROTECTIONS.replicas(twoSets);
+  for (const setup of [today, unused, twoSets])
+    expect(billRowsOf(boughtNew(setup)).filter(({ label }) => label.includes('Array'))).toHaveLength(1);
 });

@@ -12,6 +12,7 @@ import {
   type Design,
   devicesOf,
   type HostPool,
+  singlesOf,
 } from '../../../simulation/domain/business-figures/designs.ts';
 import { PRICE_LISTS } from '../../../simulation/domain/business-figures/price-lists.ts';
 import { item, workItem, billLineOf, type BillLine, type BillItem } from '../model/bill.ts';
@@ -113,14 +114,17 @@ const supportItems = ({ hardware, computers }: Price, money: Money, share: numbe
  */
 export const upkeepLines = (design: Design, { money, basis }: Pricing, share = 1): BillLine[] => {
   const price = designPriceOf(design, PRICE_LISTS[basis.priceYear], money);
-  const { computers, rackUnits, watts } = price.parts;
+  const { computers, machines, rackUnits, watts } = price.parts;
+  const [ofServer, ofMachine] = [money.serversPerAdministrator, money.vmsPerAdministrator].map(
+    (it) => money.administrator / it,
+  );
+  // A physical server is a machine, too.
+  const physical = singlesOf(design).length > 0 ? machines : 0;
   return [
     billLineOf('support', supportItems(price, money, share)),
     billLineOf('running', [
-      {
-        ...item('Administration of a server', money.administrator / money.serversPerAdministrator, computers),
-        isStaff: true,
-      },
+      { ...item('Administration of a server', ofServer, computers - physical), isStaff: true },
+      { ...item('Administration of a single server', ofServer - ofMachine, physical), isStaff: true },
       item('Rack unit', money.rackUnit, rackUnits),
       item('Power with cooling, per kW', electricityOf(1_000, money), watts / 1_000),
     ]),

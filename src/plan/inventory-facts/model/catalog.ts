@@ -37,7 +37,7 @@ export type FactRow = {
   options?: readonly (readonly [value: string, text: string])[];
   figure?: { min: number; max: number; unit: string };
   suggestion?: number;
-  /** The answers that Cost tries: of options the expected one first, by default all; of a figure in rising order. */
+  /** The answers that Options tries: of options the expected one first, by default all; of a figure in rising order. */
   plausible?: readonly (string | number)[];
   /** The two plausible options mean Yes and No. */
   isYesOrNo?: true;

@@ -1,4 +1,4 @@
-/** A fact about an imported datacenter, which its files give or leave open. The review, Risks and Cost show the same facts. */
+/** A fact about an imported datacenter, which its files give or leave open. The review, Risks and Options show the same facts. */
 
 /** The value of an option, or a whole number in the unit of a figure. */
 export type Answer = string | number;
@@ -24,13 +24,13 @@ type Unread<Value> = FactTexts & {
   suggestion: Value;
   /** The answer, or else the suggestion. */
   value: Value;
-  /** The answers that Cost tries: of options the expected one first, of a figure in rising order. */
+  /** The answers that Options tries: of options the expected one first, of a figure in rising order. */
   plausible: readonly Value[];
   /** Set if no other answer can be tried, so that the fact must be confirmed: what to do if it is wrong. */
   ifWrong?: string;
   /** The review collapses it, because it does not change which machines run where. */
   isDetail?: boolean;
-  /** A setting of the simulation or of a new design. Nothing is to find out, so it is no question and no condition of Cost. */
+  /** A setting of the simulation or of a new design. Nothing is to find out, so it is no question and no condition of Options. */
   isChoice?: boolean;
 };
 

@@ -1,7 +1,7 @@
 /** The sentences of the proposal. The talk uses them too. */
 import type { PlanOption } from './option.ts';
 import { isMiss } from '../../../simulation/domain/failures/judge.ts';
-import { YEAR_MS, HOUR } from '../../../simulation/domain/units.ts';
+import { YEAR_MS, HOUR, DAY } from '../../../simulation/domain/units.ts';
 import { phraseOf, spokenName, downtimeText } from '../../risks/model/table/text.ts';
 import { roundedTimeText } from '../../../simulation/domain/targets/time-text.ts';
 import { type OptionComparison, missedBy, rivalPlatformOf } from './comparison.ts';
@@ -57,7 +57,7 @@ export const reasonsText = (option: PlanOption, comparison: OptionComparison): s
       !option.isOnVmware &&
       `renewing VMware costs ${renewal.isQuoted ? '' : 'about '}${amountText(renewal.perYear, currency)} a year`,
     today.breaches.includes('oldHosts') && !isAssumed && 'hosts must be replaced',
-    worst && `${isOwned ? 'today' : 'as set up so far'} ${harmText(worst)}`,
+    worst && `${isOwned ? 'today' : 'as set up so far,'} ${harmText(worst)}`,
   ].filter((it) => typeof it === 'string');
   return reasons.length > 0 ? `${capitalizeFirst(reasons.join(', and '))}.` : '';
 };
@@ -76,13 +76,17 @@ export const claimText = (option: PlanOption, comparison: OptionComparison): str
 };
 
 /** The targets that an option misses, and the long outages that no target covers. */
-export const remainingRisksOf = ({ results }: PlanOption): { isMissed: boolean; text: string }[] =>
+export const remainingRisksOf = ({ results, services }: PlanOption): { isMissed: boolean; text: string }[] =>
   FAILURE_KINDS.flatMap((failure) => {
     const { cell } = results[failure]!;
-    const isAccepted = !cell.unknown && cell.allowed.downtimeMs === null && (cell.downtimeMs ?? 0) >= HOUR;
-    return isMiss(cell) || isAccepted
-      ? { isMissed: isMiss(cell), text: `${capitalizeFirst(harmText(cell))}.` }
-      : [];
+    const isLimited = services.some(({ allowed }) => allowed[failure].downtimeMs !== null);
+    const isAccepted =
+      !cell.unknown && cell.allowed.downtimeMs === null && (cell.downtimeMs ?? 0) >= (isLimited ? DAY : HOUR);
+    const text =
+      isMiss(cell) || isLimited
+        ? harmText(cell)
+        : `recovering from ${phraseOf(cell.strike)} takes ${downtimeText(cell, 'about ')}`;
+    return isMiss(cell) || isAccepted ? { isMissed: isMiss(cell), text: `${capitalizeFirst(text)}.` } : [];
   });
 
 /** The prices beside that of the proposal. */

@@ -53,12 +53,8 @@ export const allowedRangeText = (services: readonly ServiceRow[], failure: Failu
   const rangeOf = (all: readonly (SimMs | null)[]) => {
     const limits = all.filter((ms) => ms !== null);
     if (limits.length === 0) return '';
-    return [
-      ...new Set([
-        limitText(Math.min(...limits)),
-        limits.length < all.length ? 'any' : limitText(Math.max(...limits)),
-      ]),
-    ].join(' to ');
+    const [least, most] = [Math.min(...limits), Math.max(...limits)].map((ms) => limitText(ms));
+    return limits.length < all.length ? `${least} or more` : [...new Set([least, most])].join(' to ');
   };
   const [downtime, loss] = (['downtimeMs', 'lostWorkMs'] as const).map((key) =>
     rangeOf(services.map(({ allowed }) => allowed[failure][key])),
@@ -200,13 +196,13 @@ export const proposalHeadlineOf = (option: PlanOption, { renewal, isOwned }: Opt
     : buysAll
       ? `Buy ${phrases.shift()}`
       : 'Keep our hosts';
-  // Copies on hosts change most, and come after all else of the hardware.
+  // Copies on hosts change most. Of the stores, the last one protects best.
   const added =
     phrases.find((phrase) =>
       changes.some(
         (it) =>
           it.phrase === phrase && hosts.some(({ name, replicas }) => replicas > 0 && it.parts.includes(name)),
       ),
-    ) ?? phrases.at(0);
+    ) ?? phrases.at(-1);
   return `${first}${added ? `, with ${added}` : ''}.`;
 };

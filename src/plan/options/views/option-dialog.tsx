@@ -77,7 +77,10 @@ function Buttons({ option, comparison, actions, onPrint, onClose }: Props) {
           </Button>
         )}
       </span>
-      <Button onClick={onClose}>Close</Button>
+      {/* oxlint-disable-next-line jsx-a11y/no-autofocus -- the first field would raise the keyboard of a phone */}
+      <Button autoFocus onClick={onClose}>
+        Close
+      </Button>
       {(kind !== 'today' || !comparison.isOwned) && (
         <Button {...state} onClick={() => actions.build(option)}>
           We built this

@@ -33,7 +33,9 @@ function Heading({ option, comparison, onOpen }: PartProps) {
         {option.name}
       </button>{' '}
       <ColumnSketch sketch={option.sketch} hasSecondSite={hasSecondSiteIn(comparison.options)} />
-      <small>{option.caption}</small>
+      <small className="option-caption" title={option.caption}>
+        {option.caption}
+      </small>
     </>
   );
 }
@@ -114,11 +116,11 @@ export function OptionsTable(props: Props) {
       <table
         className="options"
         aria-label="Options"
-        style={{ minWidth: 190 + 140 * options.length, maxWidth: 190 + 230 * Math.max(4, options.length) }}
+        style={{ minWidth: 214 + 136 * options.length, maxWidth: 214 + 230 * Math.max(4, options.length) }}
       >
         <colgroup>
-          <col width={64} />
-          <col width={132} />
+          <col width={62} />
+          <col width={152} />
         </colgroup>
         <thead>
           <tr>

@@ -2,18 +2,21 @@
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { afterEach, expect, it } from 'vitest';
 import { datacenter } from '../../../simulation/engine/testing/datacenters.ts';
-import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import { withPreset } from '../worker/testing/exports.ts';
 import { openOptions } from './testing/opened.tsx';
 import { withOption } from '../../../simulation/domain/targets/options.ts';
 import { PRESETS } from '../../../simulation/domain/targets/targets.ts';
+import { checked } from '../../../testing/datacenters/own-company.ts';
+import { toFile } from '../../../simulation/scenario/to-file.ts';
 
 afterEach(cleanup);
 
-const SMALL: Scenario = {
-  ...datacenter({ nodes: 2, vmsPerNode: 2, vm: () => ({ app: 'file-server' }) }),
-  backupStores: [{ name: 'Backup', outside: true }],
-};
+const SMALL = checked(
+  toFile({
+    ...datacenter({ nodes: 2, vmsPerNode: 2, vm: () => ({ app: 'file-server' }) }),
+    backupStores: [{ name: 'Backup', outside: true }],
+  }),
+);
 
 const type = (field: HTMLElement, value: string) => fireEvent.change(field, { target: { value } });
 

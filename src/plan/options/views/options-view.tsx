@@ -35,6 +35,7 @@ import { OptionDialog } from './option-dialog.tsx';
 import { DialogPart } from '../../../console/ui/loading/part.tsx';
 import { EmptyState } from '../../../console/ui/controls/empty-state.tsx';
 import type { Action } from '../../../console/ui/menus/action.ts';
+import { importedCostsText } from '../../../simulation/domain/import/imported-costs.ts';
 import './folds.css';
 
 const TargetsDialog = lazyComponent(
@@ -75,7 +76,10 @@ const foldsOf = ({ averages, years }: Props, run: OptionsRun, asking: Asking): F
   fold(
     'Averages',
     <>
-      <p>Averages rest on estimated failure rates, so they play no part in the recommendation.</p>
+      <p>
+        Averages rest on estimated failure rates, so they play no part in the recommendation.{' '}
+        {run.setup && importedCostsText(run.setup)}
+      </p>
       <div className="cost-details cost-averages">
         {run.setup && <Averages {...averages} setup={run.setup} />}
       </div>

@@ -61,7 +61,9 @@ const opened = async (first: Inquiry, giveAnswers: GiveAnswers) => {
   const find: FindQuestions = (_, watch) => (watch!.onProgress!(0.25), search.promise);
   /** Ends the search in progress. */
   const found = async (inquiry: Inquiry) => {
-    expect(await screen.findByRole('progressbar', { name: 'Answers tried' })).toHaveProperty('value', 25);
+    await waitFor(() =>
+      expect(screen.getByRole('progressbar', { name: 'Answers tried' })).toHaveProperty('value', 25),
+    );
     const { resolve } = search;
     search = Promise.withResolvers();
     act(() => resolve(inquiry));

@@ -47,14 +47,16 @@ export const useOptionActions = (
   const isFull = (setup?.options?.length ?? 0) >= MAX_OPTIONS;
   return {
     disabled: readOnly ?? (isPending || !setup ? 'Wait until the work in progress is finished.' : undefined),
-    editCopy: (wanted: string, from: Scenario) =>
-      isFull
-        ? notify({
-            kind: 'error',
-            title: 'No option was added',
-            text: `A datacenter can have ${MAX_OPTIONS} options. Delete one first.`,
-          })
-        : tools.edit({ name: freeOptionName(wanted, setup!.options), setup: from }),
+    editCopy: (wanted: string, from: Scenario) => {
+      const [name, text] = [
+        freeOptionName(wanted, setup!.options),
+        `A datacenter can have ${MAX_OPTIONS} options. Delete one first.`,
+      ];
+      if (isFull) return notify({ kind: 'error', title: 'No option was added', text });
+      // It appears once it is saved.
+      onShow(ownKeyOf(name));
+      return tools.edit({ name, setup: from });
+    },
     edit: ({ name, setup: own }: PlanOption) => tools.edit({ name, replaces: name, setup: own }),
     tryIt: ({ name, setup: own }: PlanOption) =>
       attempt(() =>

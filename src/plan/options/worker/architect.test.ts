@@ -81,16 +81,19 @@ it('given neither processor use nor threads, then no host is bought, and the loa
 });
 
 it.each([
-  ['assumed', {}, 2],
-  ['measured', { 'CPU usage %': 75 }, 3],
+  ['assumed', {}, false],
+  ['measured', { 'CPU usage %': 75 }, true],
 ])(
-  'given that the %s load overloads the host that is left, then only a measured one adds a host',
-  async (_, use, hosts) => {
+  'given that the %s load overloads the host that is left, then only a measured one buys processors',
+  async (_, use, buys) => {
     const host = { '# Cores': 8, '# Memory': 786_432, ...use };
     const scenario = await importOf([host, host], { CPUs: 16 });
     const vms = scenario.vms.map((vm) => (vm.load?.processors ? vm : { ...vm, load: { cpuPercent: 40 } }));
-    // A further host needs only its share of the 64 GB.
-    expect(memoryIn(bestFor({ ...scenario, vms }).setup)).toEqual([768, 768, 64].slice(0, hosts));
+    const { hosts } = bestFor({ ...scenario, vms }).setup;
+    const [before, after] = [scenario.hosts, hosts].map((all) =>
+      sum(all.map(({ logicalCpus }) => logicalCpus)),
+    );
+    expect(after > before).toBe(buys);
   },
 );
 

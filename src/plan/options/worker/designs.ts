@@ -23,6 +23,7 @@ import { fixCandidatesFor } from './fixes.ts';
 import { keptPlacesOf } from './places.ts';
 import { growthScaleIn } from './growth.ts';
 import { type BuildDesign, OwnParts } from './own-parts.ts';
+import { sumOf } from '../../../lib/format/numbers.ts';
 
 export type DesignTools = { biller: Biller; cache: PlayCache; builds: BuildCache };
 
@@ -31,9 +32,9 @@ const MAX_ADDED_DRIVES = 8;
 
 const drivesByHost = (world: World): Map<string, number> => {
   const pooled = Object.values(world.arrays).flatMap(({ pool }) => pool?.servers ?? []);
-  const mirrored = Array.from(localDisksIn(world), ([host, array]) => ({
+  const mirrored = Array.from(localDisksIn(world), ([host, arrays]) => ({
     host,
-    drives: 2 * Math.ceil(world.arrays[array].capacityMB / DRIVE_MB),
+    drives: 2 * Math.ceil(sumOf(arrays, (it) => world.arrays[it].capacityMB) / DRIVE_MB),
   }));
   return new Map([...pooled, ...mirrored].map(({ host, drives }) => [world.hosts[host].name, drives]));
 };

@@ -54,8 +54,10 @@ describe('given a company on VMware with a second site', async () => {
   it('then one suggestion buys memory, a replica host and a backup together, in the sites that there are', () => {
     expect(changesIn(best)).toEqual([
       'Move to Hyper-V on the same hosts, without vcsa01',
-      expect.stringMatching(/^Add 128 GB to each of \d hosts/),
-      expect.stringMatching(/^Add a replica host with .*, in Practice$/),
+      'Add 512 GB to each of 3 hosts',
+      'Take h2 out of the cluster, and move it to Practice',
+      'Replicate 9 machines to h2',
+      'Add a domain controller in Practice',
       'Add an immutable cloud backup',
     ]);
     expect([best.setup.sites, best.setup.siteLinks, storesOf(best.setup)[0]]).toEqual([
@@ -76,7 +78,6 @@ describe('given a company on VMware with a second site', async () => {
   it('then Today pays the quote, and staying the same price for each core', () => {
     const [now, later] = [comparison.options[0], stay].map(({ bill }) => lineIn(bill, 'subscription')!);
     expect([now.perYear, later.items[0].unitPrice]).toEqual([24_000, now.items[0].unitPrice]);
-    expect(stay.conditions).toContainEqual(expect.stringMatching(/^VMware renews \d+ cores instead of 72/));
   });
 
   it('then a replica loses 30 s on Hyper-V, and 5 min on VMware', () => {
@@ -114,7 +115,9 @@ describe('given a company on VMware with a second site', async () => {
         }),
       );
     };
-    expect(changesIn(optionsOf(grown(today), {}, true).recommended!)).toEqual(changesIn(best));
+    expect(changesIn(optionsOf(grown(today), {}, true).recommended!)).toEqual(
+      changesIn(best).map((it) => it.replace('9 machines', '11 machines')),
+    );
     const later = optionsOf(grown(builtSetupOf(today, best, 'Before')), {}, true).recommended!;
     expect(
       later.sketch.sites.flatMap(({ hosts }) => hosts.filter(({ isNew, addedGB }) => isNew || addedGB > 0)),

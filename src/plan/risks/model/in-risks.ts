@@ -23,7 +23,7 @@ export const questionText = (assumption: Assumption): string => {
   return asking?.asks?.(assumption) ?? asking?.row.question ?? '';
 };
 
-/** Returns a sentence such as "2 hosts of 128 GB would do." Cost may find cheaper ones. */
+/** Returns a sentence such as "2 hosts of 128 GB would do." Options may find cheaper ones. */
 export const proposalText = (assumption: Assumption): string => `${assumedHostsText(assumption)} would do.`;
 
 /** Without `takesNo`, the hint says what to do instead of answering No. */

@@ -1,4 +1,4 @@
-/** Asks the engine what a disaster does. Risks and Cost take every time and loss of a disaster from here. */
+/** Asks the engine what a disaster does. Risks and Options take every time and loss of a disaster from here. */
 import { isDisaster } from '../../../simulation/domain/faults/disaster-faults.ts';
 import type { DisasterOutcome } from '../../../simulation/domain/backup/outcome.ts';
 import type { MissingEntry } from '../../../simulation/domain/backup/stores.ts';

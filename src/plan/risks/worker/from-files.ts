@@ -114,9 +114,25 @@ const ofPart = (
   return origin === 'assumed' ? inDoubt(play, { text, assumption: open }, isWaiting) : play;
 };
 
+const UNTOUCHED: ServiceResult = { downtimeMs: 0, lostWorkMs: 0, waitsFor: 'nothing', lastMachine: null };
+
 const NOT_SIMULATED = 'Storage on drives inside the hosts is not simulated.';
 const NO_ROOM =
   'The simulated hosts lack the memory to empty this one. The files do not show whether the real ones do.';
+
+/** Hosts on VMware that have room after a failure also have it for a host that is emptied. */
+const ofPatching = (play: Play, { survives, text }: VerdictInParts, isVmware: boolean): Play => {
+  const withoutRoom = play.reasons.filter(({ kind }) => kind === 'noOwner');
+  if (withoutRoom.length === 0 || survives === false || (survives && !isVmware)) return play;
+  if (!survives || withoutRoom.length < play.reasons.length)
+    return inDoubt(play, { text: NO_ROOM }, isWaiting);
+  return byFiles(
+    play,
+    text,
+    play.services.map((it) => (isWaiting(it) ? UNTOUCHED : it)),
+    [],
+  );
+};
 
 /** A mirror or a further site can only shorten an outage, so the worse case stands. The caveats say so. */
 export const withFiles = (setting: Setting, analysis: Analysis, plays: readonly Play[]): Play[] => {
@@ -138,9 +154,6 @@ export const withFiles = (setting: Setting, analysis: Analysis, plays: readonly 
     const verdict = one.cluster !== null && verdicts.find(({ cluster }) => cluster === one.cluster);
     if (!verdict) return play;
     if (failure === 'host') return ofHost(setting, play, verdict, open, waiting.has(one.cluster));
-    const isOpen = verdict.survives === null || (verdict.survives && runsVmware(imported, verdict.cluster!));
-    return isOpen && play.reasons.some(({ kind }) => kind === 'noOwner')
-      ? inDoubt(play, { text: NO_ROOM }, isWaiting)
-      : play;
+    return ofPatching(play, verdict, runsVmware(imported, verdict.cluster!));
   });
 };

@@ -1,4 +1,4 @@
-/** Plays the administrator's failover in a case, by the same rule as Cost and Years ahead (`failover-decision.ts`). */
+/** Plays the administrator's failover in a case, by the same rule as Options and Years ahead (`failover-decision.ts`). */
 import type { SiteId, VmId } from '../../../simulation/domain/ids.ts';
 import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
 import { joinedLoss, type CopyLoss } from '../../../simulation/domain/array-replication/loss.ts';

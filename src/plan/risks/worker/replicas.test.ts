@@ -1,4 +1,4 @@
-/** Hyper-V Replica in Risks, Cost and the years. The sample sends its changes every 5 min. */
+/** Hyper-V Replica in Risks, Options and the years. The sample sends its changes every 5 min. */
 import { expect, it } from 'vitest';
 import { RATE_NAMES, type RateName } from '../../../simulation/domain/business-figures/rates.ts';
 import { designIn } from '../../../simulation/domain/business-figures/plan.ts';
@@ -55,7 +55,7 @@ const costOf = (scenario: Scenario, name: RateName) => {
   return { downtimeMs, lostMs: (lostData / 3 / 60) * MINUTE };
 };
 
-it('given replicas without a network, then the administrator connects each after the failover, in Risks and in Cost', () => {
+it('given replicas without a network, then the administrator connects each after the failover, in Risks and in Options', () => {
   const vms = SAMPLE.vms.map((vm) => ({ ...vm, replica: { ...vm.replica!, connected: false } }));
   const cell = cellOf(singlesOf({ ...SAMPLE, vms }), 'Site A');
   expect(verdictLabel(cell)).toBe('Manual failover');
@@ -63,7 +63,7 @@ it('given replicas without a network, then the administrator connects each after
   expect(costOf({ ...SAMPLE, vms }, 'sitePower').downtimeMs).toBeLessThan(15 * MINUTE);
 });
 
-it('given a host without a cluster and with replicas, then Risks fails over after the hour that Cost counts', () => {
+it('given a host without a cluster and with replicas, then Risks fails over after the hour that Options counts', () => {
   const vms = SAMPLE.vms
     .slice(0, 1)
     .map((vm) => ({ ...vm, highlyAvailable: false, replica: { ...vm.replica!, to: 'B1' } }));
@@ -88,7 +88,7 @@ it('given a host without a cluster and with replicas, then Risks fails over afte
   expect(costOf(scenario, 'serverStops').downtimeMs / HOUR).toBeCloseTo(caseLossOf(cell).longestMs / HOUR, 1);
 });
 
-it('given a replica that lacks a disk, then its array is not survived, the disk is named first, and Cost goes back to the backup', () => {
+it('given a replica that lacks a disk, then its array is not survived, the disk is named first, and Options goes back to the backup', () => {
   const scenario = structuredClone(SAMPLE);
   const [vm] = scenario.vms;
   vm.disks = [{ type: 'fixed' }, { type: 'fixed', name: 'Data', sizeMB: 1_024 }];
@@ -111,7 +111,7 @@ it.each([
   ['asynchronous', 1],
   ['scheduled', 15 * MINUTE],
 ] as const)(
-  'given %s array copies on 2008, then Risks and Cost both fail over after the decision, and lose what the copies lack',
+  'given %s array copies on 2008, then Risks and Options both fail over after the decision, and lose what the copies lack',
   (kind, minMs) => {
     const scenario = structuredClone(productDatacenter('two-sites'));
     Object.assign(scenario.arrays[0].replication!, { kind, intervalMinutes: 15 });
@@ -183,7 +183,7 @@ it('given any datacenter from 2012 R2, then a replica site can be added, and all
 });
 
 it.each(['sitePower', 'arrayFails', 'siteDestroyed'] as const)(
-  'given replicas and the failure %s once a year, then Cost counts the decision, the boot and half a cycle of work',
+  'given replicas and the failure %s once a year, then Options counts the decision, the boot and half a cycle of work',
   (name) => {
     const [{ downtimeMs, lostData }] = planIn(createEngine(only(SAMPLE, name, 1)).world)!.designs;
     expect(downtimeMs / MINUTE).toSatisfy((minutes: number) => minutes > 10 && minutes < 14);

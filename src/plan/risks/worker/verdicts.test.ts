@@ -359,7 +359,7 @@ describe('parts that the import made up', () => {
     expect(risksHeadlineOf(singlesOf(earlier))).toMatch(/^Cannot tell .* Import the files again\.$/);
   });
 
-  it('given Cost or years, then they say that the hardware is assumed, and that no machine without a service counts', async () => {
+  it('given Options or years, then they say that the hardware is assumed, and that no machine without a service counts', async () => {
     const { scenario } = await designOf(sheets());
     expect(importedCostsText(scenario)).toMatch(/our assumptions.* count none of the imported/);
     expect(importedCostsText({ ...scenario, services: [] })).not.toContain('count none');

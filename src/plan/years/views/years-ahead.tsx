@@ -1,4 +1,4 @@
-/** Years ahead: what a thousand years of ordinary failures do to the open datacenter. A part of Averages in Cost. */
+/** Years ahead: what a thousand years of ordinary failures do to the open datacenter. A part of Averages in Options. */
 import { HIDDEN } from '../../../simulation/domain/terms/hidden.ts';
 import { DEFAULT_YEARS, type YearsForecast, type PlayYears } from '../model/forecast.ts';
 import { failuresText, largestCauses, yearsNotesOf, SERVICE_COLUMNS } from '../model/forecast-text.ts';
@@ -81,7 +81,7 @@ export function YearsAhead({ play }: { play: PlayYears }) {
     <div className="years">
       <p className="years-intro">
         Simulates this datacenter, with everything repaired, through {YEARS} of random failures at the rates
-        that Cost uses. The open datacenter does not change.
+        that Averages uses. The open datacenter does not change.
       </p>
       <div className="years-controls">
         <Button

@@ -146,7 +146,8 @@ const driveLost = ({ on, at, until }: Drawn): ScheduledFailure[] => [{ fault: dr
 type DisasterName = 'localDisks' | 'siteDestroyed';
 
 const disasterOf = (name: DisasterName, { world, on }: Drawn): Fault => {
-  if (name === 'localDisks') return { kind: 'arrayDestroyed', array: localDisksIn(world).get(on as HostId)! };
+  if (name === 'localDisks')
+    return { kind: 'arrayDestroyed', array: localDisksIn(world).get(on as HostId)![0] };
   const site = Object.hasOwn(world.sites, on) ? world.sites[on] : Object.values(world.sites).at(0);
   return site ? { kind: 'siteDestroyed', site: site.id } : { kind: 'datacenterDestroyed' };
 };
@@ -180,12 +181,12 @@ export type FailableParts = Record<(typeof RATES)[RateName]['per'], string[]>;
 
 const partsIn = (
   { hosts, arrays, sites, networks, clusters }: World,
-  local: ReadonlyMap<HostId, ArrayId>,
+  local: ReadonlyMap<HostId, ArrayId[]>,
 ): FailableParts => ({
   host: Object.keys(hosts),
   // A pool fails only with its servers and drives.
   array: Object.values(arrays).flatMap(({ id, pool }) =>
-    pool || [...local.values()].includes(id) ? [] : id,
+    pool || [...local.values()].flat().includes(id) ? [] : id,
   ),
   site: Object.keys(sites).length > 1 ? Object.keys(sites) : ['site'],
   switch: Object.keys(networks),

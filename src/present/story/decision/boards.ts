@@ -100,7 +100,7 @@ export const decisionBoard = (option: PlanOption, comparison: OptionComparison):
     ...(rest > 0 ? [{ label: 'All else', now: rest }] : []),
   ];
   const risks = remainingRisksOf(option);
-  const risk = risks.find(({ isMissed }) => isMissed) ?? risks.at(0);
+  const risk = risks.find(({ isMissed }) => isMissed) ?? risks.at(-1);
   return {
     sums: [
       { label: 'Now', value: amountText(bill.now, currency) },

@@ -55,8 +55,9 @@ const endingText = ({ verdict, downtimeMs, service }: Cell, time: string): strin
   if (verdict === 'noCopy')
     return fittingSentence(`No copy of ${spokenName(service)} is left.`, 'Data is lost for good.');
   if (downtimeMs === null) return 'A service stays down.';
-  return downtimeMs === 0
-    ? 'No service goes down.'
+  if (downtimeMs === 0) return 'No service goes down.';
+  return verdict !== 'missed'
+    ? `Everything is back after ${time}.`
     : fittingSentence(
         `${capitalizeFirst(spokenName(service))} is back after ${time}.`,
         `Work resumes after ${time}.`,
@@ -94,7 +95,7 @@ const todayBeat = (option: PlanOption, comparison: OptionComparison): Beat => {
     title: isRunning ? 'Today' : 'The plan',
     screen: `${isRunning ? 'Today, we run' : 'We plan'} ${formatQuantity(setup.vms.length, 'machine')} on ${hosts}.`,
     figures: fixed({
-      'failures miss a target': `${missed} of ${FAILURE_KINDS.length}`,
+      'targets missed': `${missed} of ${FAILURE_KINDS.length}`,
       'a year to run': amountText(bill.perYear, comparison.currency),
     }),
     say: 'A machine is a virtual server, such as the one for mail. A host is a physical server, which runs many machines. We have set targets for six failures, and simulated each.',

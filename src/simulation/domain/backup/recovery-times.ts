@@ -1,4 +1,4 @@
-/** How long each part of a recovery takes. The user can change them among the figures of Cost. */
+/** How long each part of a recovery takes. The user can change them among the figures of Options. */
 import type { FigureName, Figures } from '../business-figures/money.ts';
 import { DAY, HOUR, MINUTE, type SimMs } from '../units.ts';
 

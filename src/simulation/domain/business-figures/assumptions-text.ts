@@ -14,7 +14,7 @@ export const assumptionLinesOf = ({ basis, quoteShare }: CostPlan, money: Money)
     quoteShare !== 1 &&
       `Your quote is ${formatPercent(quoteShare)} of the list price. Hardware and licenses of the other designs are priced at the same share.`,
     'Each kind of failure is played on each design with its mean repair time, and weighted by its rate. Failures come one at a time.',
-    'The other designs are sized and priced like the new designs of Cost.',
+    'The other designs are sized and priced like the suggestions of Options.',
     `Support with a four-hour contract costs ${money.supportPercent} % of the hardware a year.${hasNextDayRepair(money) ? ` Servers are repaired on the next business day, for ${money.nextDaySupportPercent} %.` : ''}`,
     `A destroyed site is replaced in ${minutes(money.siteDestroyedMinutes)}, and local disks in ${minutes(money.localDisksMinutes)}. Machines without a replica are then restored from a backup store, and lose half its interval on average. An hour of lost data costs ${money.lostDataPercent} % of an hour of downtime.`,
     money.leavingPercent * money.customersValue > 0 &&

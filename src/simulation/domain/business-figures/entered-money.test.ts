@@ -29,7 +29,7 @@ it.each(Object.keys(PLACES))(
   },
 );
 
-it('given a design that Cost opened at list prices, then what is still due was not entered', () => {
+it('given a design that Options opened at list prices, then what is still due was not entered', () => {
   expect(hasEnteredMoney({ money: { stillDue: 50_000, sizedFor: 120, perHour: {} } })).toBe(false);
 });
 

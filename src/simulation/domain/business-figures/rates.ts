@@ -1,5 +1,5 @@
 /**
- * How often the infrastructure under a virtual machine fails, and for how long. The Cost screen simulates each row once
+ * How often the infrastructure under a virtual machine fails, and for how long. The fold Averages simulates each row once
  * and weights it by its rate, and Years ahead draws faults from the table. See docs/years-ahead.md.
  */
 import { DAY, HOUR, MINUTE } from '../units.ts';

@@ -1,4 +1,4 @@
-/** Sizes hosts for machines, within the limits of memory and processors. Cost and the import both use it. */
+/** Sizes hosts for machines, within the limits of memory and processors. Options and the import both use it. */
 import { sumOf, maxOf } from '../../../lib/format/numbers.ts';
 import { MAX_BUSY_SHARE } from '../load/profiles.ts';
 import { distributeWorkloads } from '../business-figures/designs.ts';

@@ -1,5 +1,5 @@
 /**
- * The caveat that Cost and the simulated years show for an imported datacenter, whose figures could otherwise be
+ * The caveat that Options and the simulated years show for an imported datacenter, whose figures could otherwise be
  * mistaken for the owner's own.
  */
 import type { Scenario } from '../scenario.ts';

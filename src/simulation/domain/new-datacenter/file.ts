@@ -340,7 +340,7 @@ const designOf = (values: FormValues) => {
   return hasReplicaSite(values) ? withReplicaSite(own, values) : own;
 };
 
-/** A cluster gets two switches, as in the designs of Cost. */
+/** A cluster gets two switches, as in the designs of Options. */
 export const newDatacenterFileOf = (values: FormValues) => {
   if (values.bare) return asProposal(bareFile(values));
   const file = designOf(values);

@@ -26,7 +26,7 @@ const withShownServices = (before: Scenario, after: Scenario): Scenario =>
     : withServiceRows(after, serviceRowsOf(after));
 
 /**
- * Returns the edited datacenter as it is saved. Entered equipment is owned, unless the user has said otherwise in Cost,
+ * Returns the edited datacenter as it is saved. Entered equipment is owned, unless the user has said otherwise in Options,
  * and entered texts are private. Editing hardware confirms all of it, so no earlier fix remains to be bought.
  */
 export const asEntered = (before: Scenario, edited: Scenario): Scenario => {

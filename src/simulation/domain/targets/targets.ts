@@ -1,16 +1,5 @@
 /** How long a company may be down, and how much work it may lose. See docs/risks.md. */
 
-/** The rows of Cost, one for each target of downtime but that of an attack. `site` is the worse of both disasters. */
-export const TARGET_ROWS = ['host', 'storage', 'site', 'patching'] as const;
-export type TargetRow = (typeof TARGET_ROWS)[number];
-
-export const TARGET_ROW_LABELS: Record<TargetRow, string> = {
-  host: 'Host or switch fails',
-  storage: 'Storage outage',
-  site: 'Fire or lost storage',
-  patching: 'Patching',
-};
-
 /** The targets that every stored datacenter has. */
 export const FIRST_TARGETS = [
   'hostMinutes',

@@ -21,6 +21,7 @@ it.each(seeds(sampleSize(1, 20)))('given the history %s with replicas, then so d
   expect(untrueTiles(replicaHistory(seed))).toEqual([]),
 );
 
-it.each(seeds(sampleSize(1, 20)))('given the history %s, then a fix costs what Cost shows after it', (seed) =>
-  expect(untruePrice(randomHistory(seed), diceOf(seed))).toEqual([]),
+it.each(seeds(sampleSize(1, 20)))(
+  'given the history %s, then a fix costs what Options shows after it',
+  (seed) => expect(untruePrice(randomHistory(seed), diceOf(seed))).toEqual([]),
 );

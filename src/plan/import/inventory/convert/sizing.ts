@@ -58,7 +58,7 @@ const demandsOf = (machines: readonly ConvertedMachine[]): MachineDemand[] =>
   }));
 
 /**
- * Returns the fewest hosts like `host` that keep the limits of Cost after the loss of one, and their memory. A `ramMB` of
+ * Returns the fewest hosts like `host` that keep the limits of Options after the loss of one, and their memory. A `ramMB` of
  * 0 leaves the memory open. `oversized` counts the machines that exceed the limits of such a host all alone.
  */
 const fewestHosts = (host: ConvertedHost, machines: readonly MachineDemand[], { os }: PlacementRules) => {

@@ -4,16 +4,15 @@ import {
   type FailureKind,
   FAILURE_KINDS,
   FAILURE_LABELS,
+  isEveryday,
 } from '../../../../simulation/domain/failures/strike.ts';
-import { PaperResult } from '../../../runbook/views/paper/results.tsx';
-import { VerdictKey } from '../../../runbook/views/paper/verdict.tsx';
 import { type ProposalProps, Points, FIRST_CONDITIONS, FirstPage } from './first-page.tsx';
-import { verdictOfOption } from '../../model/text.ts';
+import { verdictOfOption, allowedRangeText } from '../../model/text.ts';
 import { amountText } from '../../../../simulation/domain/business-figures/amount-text.ts';
 import { PaperFigures } from '../../../../console/components/paper/table.tsx';
 import { OptionChanges } from '../option-dialog.tsx';
 import type { PlanOption } from '../../model/option.ts';
-import type { ServiceRow } from '../../../../simulation/domain/failures/judge.ts';
+import type { ServiceRow, Allowed } from '../../../../simulation/domain/failures/judge.ts';
 import { billRowsOf, exactText, unitPriceText } from '../../../bill/model/entries.ts';
 import { isYearly, NOT_COUNTED } from '../../../bill/model/bill.ts';
 import { sentences } from '../../../../simulation/domain/diagnosis/wording.ts';
@@ -25,23 +24,34 @@ import { PaperPage } from '../../../../console/components/paper/page.tsx';
 import { Footer } from '../../../../console/components/paper/footer.tsx';
 import type { Cell } from '../../../../simulation/domain/failures/outcome.ts';
 import { termText } from '../../../../simulation/domain/business-figures/plan-text.ts';
+import { Outcome } from '../../../risks/views/table/outcome.tsx';
+import { limitText } from '../../../../simulation/domain/targets/time-text.ts';
 import '../../../../console/components/paper/paper.css';
-import '../../../runbook/views/paper/plan-paper.css';
 import './proposal.css';
 
 /** What one sheet holds. */
-const PER_PAGE = { services: 7, items: 32 };
+const PER_PAGE = { services: 6, items: 32 };
 
 const inPages = <Row,>(rows: readonly Row[], size: number): Row[][] => [
   ...Map.groupBy(rows, (_, i) => Math.floor(i / size)).values(),
 ];
 
-type GridRow = { label: ReactNode; cellOf: (failure: FailureKind) => Cell | undefined };
+type GridRow = { label: string; isHead?: true; cellOf: (failure: FailureKind) => ReactNode };
+
+const outcomeOf = (cell: Cell | undefined): ReactNode =>
+  cell ? <Outcome cell={cell} showsLoss={Boolean(cell.lostWorkMs)} marksMet /> : '–';
+
+const limitsOf = ({ downtimeMs, lostWorkMs }: Allowed, failure: FailureKind): ReactNode => (
+  <>
+    {downtimeMs === null ? 'any time' : limitText(downtimeMs)}
+    {lostWorkMs !== null && !isEveryday(failure) && <small>may lose {limitText(lostWorkMs)}</small>}
+  </>
+);
 
 function Grid({ title, rows }: { title: string; rows: readonly GridRow[] }) {
   return (
-    <div className="plan-paper-wide">
-      <table className="plan-paper-results" aria-label={title}>
+    <div>
+      <table className="proposal-grid" aria-label={title}>
         <thead>
           <tr>
             <th scope="col">{title}</th>
@@ -53,16 +63,12 @@ function Grid({ title, rows }: { title: string; rows: readonly GridRow[] }) {
           </tr>
         </thead>
         <tbody>
-          {rows.map(({ label, cellOf }, i) => (
-            <tr key={i}>
+          {rows.map(({ label, isHead, cellOf }, i) => (
+            <tr key={i} data-head={isHead}>
               <th scope="row">{label}</th>
-              {FAILURE_KINDS.map((failure) =>
-                cellOf(failure) ? (
-                  <PaperResult key={failure} cell={cellOf(failure)!} />
-                ) : (
-                  <td key={failure}>–</td>
-                ),
-              )}
+              {FAILURE_KINDS.map((failure) => (
+                <td key={failure}>{cellOf(failure)}</td>
+              ))}
             </tr>
           ))}
         </tbody>
@@ -73,7 +79,7 @@ function Grid({ title, rows }: { title: string; rows: readonly GridRow[] }) {
 
 type Sheet = { label: string; headline: string; detail: string; content: ReactNode; note: ReactNode };
 
-const KEY = <VerdictKey verdicts={['met', 'missed', 'noCopy']} />;
+const KEY = 'A check mark is a target met, and a triangle one missed. “Loses” is the most work lost.';
 
 const optionsSheet = ({ option, comparison }: ProposalProps): Sheet => {
   const { options, currency } = comparison;
@@ -93,10 +99,17 @@ const optionsSheet = ({ option, comparison }: ProposalProps): Sheet => {
       <>
         <Grid
           title="Downtime"
-          rows={options.map(({ name, results }) => ({
-            label: name,
-            cellOf: (failure) => results[failure]!.cell,
-          }))}
+          rows={[
+            {
+              label: 'Allowed',
+              isHead: true,
+              cellOf: (failure) => allowedRangeText(option.services, failure),
+            },
+            ...options.map(({ name, results }): GridRow => ({
+              label: name,
+              cellOf: (failure) => outcomeOf(results[failure]!.cell),
+            })),
+          ]}
         />
         <PaperFigures
           head={['Prices', 'Targets', 'Now', 'Each year', `In ${termText(comparison)}`]}
@@ -116,20 +129,23 @@ const optionsSheet = ({ option, comparison }: ProposalProps): Sheet => {
 
 const serviceSheets = ({ option, comparison }: ProposalProps): Sheet[] => {
   const [today] = comparison.options;
-  const rowOf = (it: PlanOption, name: string, label: ReactNode): GridRow => ({
+  const rowOf = (it: PlanOption, name: string, label: string): GridRow => ({
     label,
-    cellOf: (failure) => it.results[failure]!.cells.find(({ service }) => service === name),
+    cellOf: (failure) => outcomeOf(it.results[failure]!.cells.find(({ service }) => service === name)),
   });
-  const rowsOf = ({ name }: ServiceRow): GridRow[] => [
-    rowOf(option, name, name),
+  const rowsOf = ({ name, allowed }: ServiceRow): GridRow[] => [
+    { label: name, isHead: true, cellOf: (failure) => limitsOf(allowed[failure], failure) },
     ...(option === today || comparison.isAssumed
       ? []
-      : [rowOf(today, name, <small>{comparison.isOwned ? 'today' : 'as set up'}</small>)]),
+      : [rowOf(today, name, comparison.isOwned ? 'Today' : 'As set up')]),
+    rowOf(option, name, 'Proposed'),
   ];
-  return inPages(option.services, PER_PAGE.services).map((services, i) => ({
+  const evenly = Math.ceil(option.services.length / Math.ceil(option.services.length / PER_PAGE.services));
+  return inPages(option.services, evenly).map((services, i) => ({
     label: `Services ${i + 1}`,
     headline: 'What it does for each service',
-    detail: 'Each time is that of the worst failure of its kind for that service, with this proposal.',
+    detail:
+      'Beside each service stand its targets. Each time below them is that of the worst failure of its kind.',
     content: <Grid title="Service" rows={services.flatMap(rowsOf)} />,
     note: KEY,
   }));
@@ -143,7 +159,11 @@ const billSheets = ({ option, comparison }: ProposalProps): Sheet[] => {
       label,
       cells: [
         exactText(quantity),
-        (isOwn || estimate !== undefined ? '' : '~') + unitPriceText(unitPrice, currency),
+        isOwn || estimate !== undefined ? (
+          unitPriceText(unitPrice, currency)
+        ) : (
+          <i key="estimate">{unitPriceText(unitPrice, currency)}</i>
+        ),
         ...(isYearly(key) ? ['', amount(perYear)] : [amount(now), '']),
       ],
       isSum: false,
@@ -169,7 +189,7 @@ const billSheets = ({ option, comparison }: ProposalProps): Sheet[] => {
         )}
       </>
     ),
-    note: `~ marks an estimate: get a quote. ${NOT_COUNTED}`,
+    note: `Italic prices are estimates. ${NOT_COUNTED}`,
   }));
 };
 
@@ -179,7 +199,7 @@ export function Proposal({ entries, ...props }: ProposalProps & { entries: Entri
   return (
     <div className="proposal">
       <FirstPage {...props} {...{ entries, pages }} />
-      <div className="plan-paper">
+      <div className="proposal-sheets">
         {sheets.map(({ label, content, note, ...lead }, i) => (
           <PaperPage key={label} title="Proposal" label={`Proposal: ${label}`} {...lead}>
             {content}

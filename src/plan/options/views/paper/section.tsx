@@ -19,7 +19,9 @@ export function ProposalSection({ source, onReady }: Props) {
     isComplete && comparison?.hasTargets
       ? (comparison.options.find((it) => it.key === key) ?? bestIn(comparison))
       : null;
-  useEffect(() => onReady(option !== null), [onReady, option]);
+  useEffect(() => {
+    onReady(option !== null);
+  }, [onReady, option]);
   if (error !== null)
     return (
       <p role="alert">

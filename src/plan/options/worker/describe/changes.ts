@@ -227,15 +227,10 @@ export const optionChangesOf = (context: OptionContext, sketch: OptionSketch): O
   return [...added, ...ofNewStores(context, sketch), ...ofDomain(context), ...settings, ...retired];
 };
 
-/** The most words for changes that fit below the sketch of a column. */
-const MAX_SHORT = 3;
-
 export const captionOf = (changes: readonly OptionChange[]): string => {
   const shorts = [...new Set(changes.flatMap(({ short }) => short ?? []))];
   if (shorts.length === 0) return changes.length > 0 ? 'Other settings' : 'The same as today';
-  return capitalizeFirst(
-    shorts.length > MAX_SHORT ? `${shorts.slice(0, MAX_SHORT).join(', ')}…` : listed(shorts),
-  );
+  return capitalizeFirst(listed(shorts, Infinity));
 };
 
 export const todayCaptionOf = ({ sites, outside }: OptionSketch): string => {

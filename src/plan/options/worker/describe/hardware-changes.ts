@@ -11,6 +11,8 @@ import { storesOf } from '../../../../simulation/domain/backup/stores.ts';
 import { isStoreOf } from '../../../../simulation/domain/backup/store-kinds.ts';
 import { devicesOf } from '../../../../simulation/domain/business-figures/designs.ts';
 import { mainSiteOf } from '../../../../simulation/what-if/changes/backups.ts';
+import { same } from '../../../../lib/same.ts';
+import type { Scenario } from '../../../../simulation/domain/scenario.ts';
 
 const namesOf = (parts: readonly { name: string }[]): string[] => parts.map(({ name }) => name);
 
@@ -146,6 +148,43 @@ const ofReplicas = ({ setup, today, owned }: OptionContext, sketch: OptionSketch
   });
 };
 
+/** Owned hosts that leave their cluster or their site. */
+const ofMovedHosts = ({ setup, today, kept }: OptionContext, sketch: OptionSketch): OptionChange[] =>
+  sketch.sites.flatMap(({ name: site, hosts }, i) => {
+    const clusterOf = ({ clusters }: Scenario, host: string) =>
+      clusters.find(({ nodes }) => nodes.includes(host));
+    const owned = namesOf(hosts).filter((it) => kept.has(it));
+    const moved = owned.filter(
+      (it) => (kept.get(it)!.site ?? mainSiteOf(today) ?? sketch.sites[0].name) !== site,
+    );
+    const freed =
+      setup.clusters.length > 0 ? owned.filter((it) => clusterOf(today, it) && !clusterOf(setup, it)) : [];
+    const parts = [...new Set([...freed, ...moved])];
+    const steps = [
+      ...(freed.length > 0 ? [`take ${listed(freed)} out of the cluster`] : []),
+      ...(moved.length > 0
+        ? [`move ${same(moved, freed) && moved.length === 1 ? 'it' : listed(moved)} to ${site}`]
+        : []),
+    ];
+    const reason =
+      moved.length > 0 && i > 0
+        ? 'A fire leaves hosts to run on.'
+        : 'The other hosts have room for all machines.';
+    return parts.length > 0 ? { title: capitalizeFirst(steps.join(', and ')), reason, parts } : [];
+  });
+
+const ofDomainControllers = (
+  { design, owned, setup, today }: OptionContext,
+  sketch: OptionSketch,
+): OptionChange[] =>
+  (owned && design.outside > owned.outside ? (setup.servers ?? []) : [])
+    .filter(({ name }) => !today.servers?.some((it) => it.name === name))
+    .map(({ site }) => ({
+      title: `Add a domain controller${inSiteText(site, sketch)}`,
+      reason: 'Hosts and users can sign in while the other ones are down.',
+      parts: [],
+    }));
+
 const ofSites = ({ setup, today, owned, baseline }: OptionContext): OptionChange[] =>
   (setup.sites ?? [])
     .filter(({ name }) => name !== mainSiteOf(setup))
@@ -190,7 +229,9 @@ export const hardwareChangesOf = (context: OptionContext, sketch: OptionSketch) 
       ...ofMemory(hosts),
       ...ofStorage(context, sketch),
       ...ofSites(context),
+      ...ofMovedHosts(context, sketch),
       ...ofReplicas(context, sketch),
+      ...ofDomainControllers(context, sketch),
     ],
     retired: ofRetired(context),
   };

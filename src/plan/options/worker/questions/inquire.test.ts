@@ -83,7 +83,8 @@ describe('given an export without the wiring', () => {
       ['No', `adds $${(one - low).toLocaleString('en-US')}`],
     ]);
     const { key } = bestIn(optionsOf(scenario))!;
-    expect(ranges[key]).toEqual({ low, high: await totalWith({ switches: 'one', paths: 'one' }) });
+    // With one path, one storage switch less needs upkeep.
+    expect(ranges[key]).toEqual({ low: await totalWith({ paths: 'one' }), high: one });
     expect(conditions.map(({ fact }) => fact.key)).toEqual(expect.arrayContaining(['one-array', 'ha']));
     expect(facts).toContainEqual(expect.objectContaining({ key: 'memory', origin: 'read' }));
     expect([shares.length > 2, shares]).toEqual([true, shares.toSorted((a, b) => a - b)]);
@@ -130,11 +131,19 @@ describe('given hosts whose memory in use is not in the files', () => {
     const open = await askedAbout(OVERCOMMITTED, WIRING, wishes);
     expect(askedKeys(open).toSorted()).toEqual(['memory-use cluster Main', 'renewal']);
     expect(optionsLeadOf(open).headline).toMatch(/^So far, /);
-    expect(open.inquiry!.questions.find(({ fact }) => fact.key !== 'renewal')).toMatchObject({
+    expect(open.inquiry!.questions.find(({ fact }) => fact.key === 'memory-use cluster Main')).toMatchObject({
       fact: { suggestion: Math.ceil((100 * 600) / 768) },
-      tipping: { text: expect.stringMatching(/^At \d+\s%: saves \$/) as string },
+      tipping: { text: expect.stringMatching(/^At \d+\s%: adds \$/) as string },
     });
-    const { scenario } = await designOf(OVERCOMMITTED, { ...WIRING, 'memory-use cluster Main': 40 });
+    // Whether the machines restart then depends on HA alone.
+    expect(
+      askedKeys(await askedAbout(OVERCOMMITTED, { ...WIRING, 'memory-use cluster Main': 40 }, wishes)),
+    ).toContain('ha');
+    const { scenario } = await designOf(OVERCOMMITTED, {
+      ...WIRING,
+      ha: 'yes',
+      'memory-use cluster Main': 40,
+    });
     const signed = await withQuestions(await answered(scenario, { renewal: 14_000 }), wishes);
     expect([findOutFor(signed.recommended!, signed), memoryIn(signed.recommended!.setup)]).toEqual([
       [],

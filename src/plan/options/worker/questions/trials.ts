@@ -1,5 +1,5 @@
 /** Finds the best option for other answers, each set of answers once. */
-import { type OptionComparison, bestIn, missedBy } from '../../model/comparison.ts';
+import { type OptionComparison, bestIn, missedBy, meetsAll } from '../../model/comparison.ts';
 import type { StoredTargets } from '../../../../simulation/domain/targets/stored-targets.ts';
 import { AnsweredImport } from './answered.ts';
 import { PlayCache } from '../play-cache.ts';
@@ -9,10 +9,10 @@ import { comparisonFor } from '../suggestions.ts';
 import type { Answers } from '../../../inventory-facts/model/fact.ts';
 import { setupOf } from '../../../../simulation/replay/setup/setup-of.ts';
 
-/** What is signed. Free changes of settings are no part of it. */
+/** What is signed, and whether it can be. Free changes of settings are no part of it. */
 export const orderOf = (comparison: OptionComparison | null | undefined): string => {
   const best = comparison && bestIn(comparison);
-  return best ? [best.isOnVmware, best.bill.total, missedBy(best)].join() : '';
+  return best ? [best.isOnVmware, best.bill.total, missedBy(best), meetsAll(best)].join() : '';
 };
 
 /** What the command line lays over the targets of a datacenter. */

@@ -29,7 +29,7 @@ export type CellChange = { before: Cell; after: Cell };
 export type Purchase = {
   kind: string;
   title: string;
-  /** Only for a change of hardware or of the cluster, which is applied at once. Any other is entered in Setup. */
+  /** Only for a change of hardware or of the cluster. */
   fix?: FixLabels & { trial: FixCandidate };
   /** By failure: what it does for the service that fares worst, in the case in which it does. */
   gains: Partial<Record<FailureKind, CellChange>>;

@@ -46,7 +46,8 @@ export const useSetup = (readSetup: TableSource['readSetup']) => {
 /** Of the user's runbook, only the blocking steps change a result. So typing a phone number plays nothing again. */
 export const playKeyOf = ({ runbook, options: _options, proposal, ...setup }: Scenario): string =>
   JSON.stringify([
-    setup,
+    // The first entry in a datacenter changes the order of its fields.
+    Object.entries(setup).sort(([a], [b]) => (a < b ? -1 : 1)),
     proposal?.oldHosts,
     RUNBOOK_FAILURES.map((failure) => blockingMs(runbook, failure)),
   ]);

@@ -31,13 +31,15 @@ export const priceBetween = (before: Bill, after: Bill, { money, basis }: Pricin
     figure
       ? `${FIGURES[figure].label}. ${figureOriginOf(figure, money[figure], basis, money.exchangeRate)}`
       : '';
-  const lines = [false, true].flatMap((isEachYear) =>
-    subtractItems(itemsIn(after, isEachYear), itemsIn(before, isEachYear)).map((it) => ({
-      text: `${exactText(it.quantity)} × ${it.label}${isEachYear ? `, for ${formatQuantity(after.years, 'year')}` : ''}`,
-      amount: amountOf(it) * (isEachYear ? after.years : 1),
-      source: sourceOf(it.figure),
-    })),
-  );
+  const linesOf = (more: Bill, less: Bill, isSaved: boolean) =>
+    [false, true].flatMap((isEachYear) =>
+      subtractItems(itemsIn(more, isEachYear), itemsIn(less, isEachYear)).map((it) => ({
+        text: `${isSaved ? 'Instead of ' : ''}${exactText(it.quantity)} × ${it.label}${isEachYear ? `, for ${formatQuantity(after.years, 'year')}` : ''}`,
+        amount: (isSaved ? -1 : 1) * amountOf(it) * (isEachYear ? after.years : 1),
+        source: sourceOf(it.figure),
+      })),
+    );
+  const lines = [...linesOf(after, before, false), ...linesOf(before, after, true)];
   const price = Math.max(0, after.total - before.total);
   return {
     price,

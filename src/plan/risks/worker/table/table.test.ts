@@ -29,9 +29,10 @@ import { checked } from '../../../../testing/datacenters/own-company.ts';
 import { toFile } from '../../../../simulation/scenario/to-file.ts';
 import { cardOf } from '../../model/table/card.ts';
 import { leadOf } from '../../model/table/lead.ts';
+import { sumOf } from '../../../../lib/format/numbers.ts';
 
 const WHOLESALER = productDatacenter('wholesaler');
-const TERABYTES = 3.69;
+const TERABYTES = 3.695;
 const wholesaler = () => once('continuity wholesaler.json', () => tableOf(WHOLESALER));
 
 const FIRE = { failure: 'site', subject: 'Server room' } as const;
@@ -99,13 +100,14 @@ describe('given the wholesaler', () => {
   });
 
   it.each([
-    ['cloud', Math.round(TERABYTES * 2 * 6 * 36), WITH_CLOUD],
-    ['replicas', 256 * 8 + 2 * 1_000, WITH_REPLICAS],
+    ['cloud', 3 * Math.round(2 * TERABYTES * 6 * 12), WITH_CLOUD],
+    // Memory with its support, and Datacenter instead of two sets of Standard.
+    ['replicas', 256 * 8 + 615 + 6_771 - 2 * 1_176, WITH_REPLICAS],
   ] as const)(
     'when it buys only %s, then it pays %d and gets the table calculated by hand',
     (kind, price, hours) => {
       const offer = offerFor(kind, WHOLESALER);
-      expect(offer.price).toBe(price);
+      expect([offer.price, sumOf(offer.lines, ({ amount }) => amount)]).toEqual([price, price]);
       expectHours(tableOf(offer.setup, true), hours);
     },
   );
@@ -113,7 +115,7 @@ describe('given the wholesaler', () => {
   it('then the cloud is the fix of both failures that leave no copy', () => {
     const { purchases } = wholesaler();
     const [first] = purchases;
-    expect(first).toMatchObject({ kind: 'cloud', price: 1_594 });
+    expect(first).toMatchObject({ kind: 'cloud', price: 1_596 });
     expect(first.changes.filter(({ before }) => before.verdict === 'noCopy')).toHaveLength(6);
     expect(Object.keys(first.gains)).toEqual(['ransomware', 'site']);
     expect(first.setup.backupStores!.map(({ name }) => name)).toEqual(['NAS', 'Immutable cloud']);

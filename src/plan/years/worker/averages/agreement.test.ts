@@ -1,4 +1,4 @@
-/** Cost plays each failure once; the years draw them at random, at any hour, and let them overlap. */
+/** Averages plays each failure once; the years draw them at random, at any hour, and let them overlap. */
 import { readdirSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import type { Estimate } from '../../model/forecast.ts';

@@ -1,5 +1,5 @@
 /**
- * The rule for manual failover in Risks, Cost and Years ahead: a fixed time after a site, an array or a standalone host
+ * The rule for manual failover in Risks, Options and Years ahead: a fixed time after a site, an array or a standalone host
  * is lost, an administrator fails over to any copy, however far it lags.
  */
 import type { Fault } from '../../../domain/faults.ts';

@@ -86,7 +86,7 @@ export const repairsIn = (world: ReadWorld): PlanAction[] => [
 ];
 
 /**
- * Returns the build steps that were skipped. They do not count as repairs, because Risks and Cost judge a datacenter as
+ * Returns the build steps that were skipped. They do not count as repairs, because Risks and Options judge a datacenter as
  * it was built.
  */
 export const omissionsIn = (world: ReadWorld): PlanAction[] =>

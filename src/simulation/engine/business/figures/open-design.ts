@@ -102,12 +102,13 @@ export const sharedArrays = (world: ReadWorld, vms: readonly { id: VmId }[]): Se
     }),
   );
 
-/** Maps each unclustered host that keeps machines or replicas on local disks to the array that represents those disks. */
-export const localDisksIn = ({ vms, luns, arrays, hosts }: ReadWorld): Map<HostId, ArrayId> => {
-  const found = new Map<HostId, ArrayId>();
+/** Maps each unclustered host that keeps machines or replicas on local disks to the arrays that represent those disks. */
+export const localDisksIn = ({ vms, luns, arrays, hosts }: ReadWorld): Map<HostId, ArrayId[]> => {
+  const found = new Map<HostId, ArrayId[]>();
   const note = (host: HostId, own: readonly LunId[]) => {
     for (const { array } of own.map((id) => luns[id]))
-      if (isLocalDisks(arrays[array]) && hosts[host].cluster === null) found.set(host, array);
+      if (isLocalDisks(arrays[array]) && hosts[host].cluster === null)
+        found.set(host, [...new Set(found.get(host)).add(array)]);
   };
   for (const vm of Object.values(arrays).some(isLocalDisks) ? Object.values(vms) : []) {
     note(vm.lastHost, vm.luns);
@@ -140,7 +141,7 @@ export const openDesign = (world: ReadWorld, only?: ReadonlySet<HostId>): Design
           logicalCpus,
           threadsPerCore: cpu.threadsPerCore,
           sockets: cpu.sockets,
-          ...(local.has(host) && { localMB: world.arrays[local.get(host)!].capacityMB }),
+          ...(local.has(host) && { localMB: sumOf(local.get(host)!, (it) => world.arrays[it].capacityMB) }),
           isEsx: esx !== null,
           ramGB: installedGB(ramMB),
           isOnFibre: fabric.startsWith('fc-'),
@@ -158,12 +159,12 @@ export const openDesign = (world: ReadWorld, only?: ReadonlySet<HostId>): Design
     },
   );
   const used = new Set(vms.flatMap(({ luns }) => luns.map((lun) => world.luns[lun].array)));
-  const shared = sharedArrays(world, vms);
+  const [shared, inHosts] = [sharedArrays(world, vms), new Set([...local.values()].flat())];
   return {
     workloads: pools.flatMap(({ workloads }) => workloads),
     pools,
     arrays: Object.values(world.arrays)
-      .filter(({ id }) => ![...local.values()].includes(id))
+      .filter((it) => !isLocalDisks(it) || (used.has(it.id) && !inHosts.has(it.id)))
       .filter(({ id }) => !only || used.has(id) || shared.has(id))
       .map(({ id, name, model, capacityMB, disks, iops, pool, controllers }) => ({
         id,

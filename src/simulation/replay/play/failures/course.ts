@@ -24,6 +24,7 @@ import { holdsData } from '../../../domain/backup/disaster.ts';
 import { failuresIn, type StagedFailure } from './cases.ts';
 import type { Schedule } from '../../../engine/answers/recovery/disaster-steps.ts';
 import { everydayRecoveryOf } from './everyday.ts';
+import { withServices } from '../../../domain/failures/rows.ts';
 
 export const playStaged = (
   world: World,
@@ -80,11 +81,19 @@ export const courseOf = (setup: Scenario, strike: Strike) => {
   };
 };
 
+/** Proposed services get shares of the staff as users, so that a file without the entered figures does not tell its size. */
+const withSharesOfStaff = (setup: Scenario): Scenario => {
+  if (setup.services || !setup.money) return setup;
+  const { employees: _employees, headCounts: _headCounts, ...others } = setup.money;
+  const { services } = withServices({ ...setup, money: others });
+  return { ...setup, services, money: { ...setup.money, headCounts: false } };
+};
+
 /** Returns a failure in the terms of a datacenter file. `fault` and `steps` on `scenario` give its results. */
 export const fileOf = (setup: Scenario, strike: RunbookStrike) => {
   const { world, failsAt, endsAt, orders, steps } = courseOf(setup, strike);
   return {
-    scenario: scenarioFor(setup, strike.failure),
+    scenario: scenarioFor(withSharesOfStaff(setup), strike.failure),
     failsAt,
     endsAt,
     fault: namedAction(world, orders[0]),

@@ -1,54 +1,54 @@
+import { openProposal } from '../report.ts';
 import { test } from '@playwright/test';
 import { manyMachines } from '../datacenters.ts';
 import { importWeak } from '../inventories.ts';
-import { chooseMore, choosePreset, closeFold, compared, openFold } from '../plan.ts';
+import { chooseMore, choosePreset, openOption, closeFold, openFold } from '../plan.ts';
 import { tour, type Tour } from './tour.ts';
 import { PHONE } from './windows.ts';
 
-tour('cost: the page, its figures and the end of a story', async ({ page, lab, look }) => {
+tour('options: the page, a bill, the proposal and the figures', async ({ page, lab, look }) => {
   await lab.pause();
-  await lab.show('Cost');
-  await compared(page);
-  await look('cost-no-targets');
+  await lab.show('Options');
+  await look('options-no-targets');
   await choosePreset(page, 'Standard');
-  await look('cost');
-  await page.getByLabel('Already owned').check();
-  await page.getByText('Yours, unchanged').waitFor();
-  await look('cost-owned');
-  await page.getByLabel('Downtime allowed if a host or switch fails').selectOption('Zero');
-  await page.getByText('Closest.').waitFor();
-  await look('cost-no-design');
-  for (const fold of ['Prices', 'Conditions', 'Averages']) {
+  await look('options');
+  await openOption(page, 'All targets');
+  await look('options-bill');
+  await page.keyboard.press('Escape');
+  await openProposal(page);
+  await look('options-proposal');
+  await page.keyboard.press('Escape');
+  for (const fold of [/^What stays/, /conditions?$/i, /^Averages/]) {
     await openFold(page, fold);
-    if (fold === 'Averages') await page.getByText('Break-even').waitFor();
-    await look(`cost-${fold.toLowerCase()}`);
+    if (fold.test('Averages')) await page.getByText('Break-even').waitFor();
+    await look(`options-${fold.source.replaceAll(/\W/g, '').toLowerCase()}`);
   }
   await closeFold(page);
   await chooseMore(page, 'Change all figures…');
   await page.getByRole('dialog').getByLabel('Online sales per day').fill('48.000');
   await page.keyboard.press('Enter');
-  await look('cost-figures');
+  await look('options-figures');
   await page.getByRole('button', { name: 'Cancel' }).click();
   await lab.runFile(manyMachines(), 1_000);
   await page.getByText('How long may').waitFor();
   await choosePreset(page, 'Critical');
-  await look('cost-many');
+  await look('options-many');
 });
 
 const questions =
   (prefix: string) =>
   async ({ page, lab, look }: Tour) => {
     await importWeak(lab);
-    await page.getByRole('link', { name: 'Cost', exact: true }).click();
+    await page.getByRole('link', { name: 'Options', exact: true }).click();
     await choosePreset(page, 'Standard');
     await look(`${prefix}-questions`);
     await openFold(page, /conditions?$/i);
     await look(`${prefix}-facts`);
   };
 
-tour('cost: the questions of an import', questions('cost'));
+tour('options: the questions of an import', questions('options'));
 
 test.describe('on a phone', () => {
   test.use({ viewport: PHONE, hasTouch: true, isMobile: true });
-  tour('phone: the questions of Cost', questions('phone-cost'));
+  tour('phone: the questions of Options', questions('phone-options'));
 });

@@ -114,7 +114,7 @@ test('given an outage, then its cost is the same everywhere, and targets lead to
 
   await test.step('a phone shows the recommended option first', async () => {
     await page.setViewportSize({ width: 390, height: 844 });
-    await expect(page.getByRole('article').first().getByText('Recommended')).toBeInViewport();
+    await expect(page.locator('.option-cards > section').first().getByText('Recommended')).toBeInViewport();
   });
 });
 

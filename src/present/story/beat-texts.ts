@@ -1,7 +1,7 @@
 /** Fits written texts into the limits of a beat. */
 
 /** Joins as many of `parts` as fit into `max` characters. A part is never cut, so that a name in it can be replaced. */
-export const partsThatFit = (parts: readonly string[], separator: string, max: number): string[] =>
+const partsThatFit = (parts: readonly string[], separator: string, max: number): string[] =>
   parts.filter((_, i) => parts.slice(0, i + 1).join(separator).length <= max);
 
 /** The limits of the format. */

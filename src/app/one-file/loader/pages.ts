@@ -1,5 +1,5 @@
 /**
- * Shows the manual, and the other pages of the build, at addresses such as `failover-lab.html#page/manual/cost.html`. They
+ * Shows the manual, and the other pages of the build, at addresses such as `failover-lab.html#page/manual/options.html`. They
  * open in a tab of their own, which has a history and outlives the console.
  */
 import { showFoundPlace } from '../../manual/found-place.ts';

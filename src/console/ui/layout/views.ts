@@ -79,7 +79,7 @@ const ROWS = [
     entry: 'Plan',
     hasNoTab: true,
   },
-  { name: 'cost', title: 'Options', key: 'C', icon: 'chart', manual: 'cost.html', entry: 'Plan' },
+  { name: 'cost', title: 'Options', key: 'C', icon: 'chart', manual: 'options.html', entry: 'Plan' },
   { name: 'assessment', title: 'Assessment', key: 'A', icon: 'columns', manual: 'assessment.html' },
   {
     name: 'events',

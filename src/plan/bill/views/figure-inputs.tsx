@@ -20,7 +20,7 @@ type FigureInputProps = {
   placeholder?: string | undefined;
 };
 
-export function FigureInput({
+function FigureInput({
   name,
   money,
   factor,

@@ -96,7 +96,7 @@ const outdatedIn = ({ hosts, clusters }: World, { evidence }: Findings): string[
     return (product ? endsInTerm(product) : !isOther && version && supportEndOf(version)) ? name : [];
   });
 
-export const ownSitesOf = ({ sites = [], hosts }: Scenario): Set<string> =>
+const ownSitesOf = ({ sites = [], hosts }: Scenario): Set<string> =>
   new Set(sites.flatMap(({ name, own }) => (own || hosts.every(({ site }) => site !== name) ? name : [])));
 
 /** Returns the design with those of its sites that are among `own`. */

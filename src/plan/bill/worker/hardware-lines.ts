@@ -30,7 +30,7 @@ export const coresIn = (host: HostSize, { basis }: Pick<BillInput, 'basis'>): nu
 const disksText = (hosts: readonly HostSize[]): string =>
   `local disks for ${formatMB(sumOf(hosts, ({ localMB }) => localMB ?? 0))}${hosts.length > 1 ? ' in all' : ''}`;
 
-export const hostSizesText = (hosts: readonly HostSize[], pricing: Pick<BillInput, 'basis'>): string => {
+const hostSizesText = (hosts: readonly HostSize[], pricing: Pick<BillInput, 'basis'>): string => {
   const sizes = Map.groupBy(
     hosts,
     (host) => `${coresIn(host, pricing)} cores and ${formatCount(host.ramGB)} GB${host.localMB ? ', ' : ''}`,

@@ -33,7 +33,7 @@ export const isProposed = (imported: Imported): boolean => {
 };
 
 /** A version of 2008 is planned for its own time, with the hardware of that time. */
-export const obsoleteIn = (world: World, imported: Imported) =>
+const obsoleteIn = (world: World, imported: Imported) =>
   imported && can(versionIn(world), 'laterHardware')
     ? Object.values(world.hosts).filter(({ cpu }) => isObsolete(cpu))
     : [];

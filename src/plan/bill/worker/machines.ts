@@ -92,15 +92,6 @@ export const machinesIn = (world: World, imported: Findings | undefined): Worklo
   ];
 };
 
-export const demandIn = (world: World, imported: Findings | undefined) => {
-  const all = machinesIn(world, imported).flat();
-  return {
-    ramMB: sumOf(all, (it) => it.ramMB),
-    vcpus: sumOf(all, (it) => it.ramMB && it.vcpus),
-    busy: Math.round(sumOf(all, (it) => it.processors)),
-  };
-};
-
 /** Our assumption: space for growth and checkpoints. */
 const HEADROOM_FACTOR = 1.25;
 

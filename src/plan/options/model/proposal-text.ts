@@ -36,7 +36,7 @@ const excessOf = ({ verdict, downtimeMs, lostWorkMs, misses }: Cell): number =>
     : Number(misses.downtime) * downtimeMs + Number(misses.lostWork) * lostWorkMs!;
 
 /** Completes "Today," or begins a sentence. */
-export const harmText = (cell: Cell): string => {
+const harmText = (cell: Cell): string => {
   const { verdict, misses, downtimeMs, lostWorkMs, service, strike } = cell;
   const [failure, who] = [phraseOf(strike), spokenName(service)];
   if (verdict === 'noCopy') return `${failure} would leave no copy of ${who}`;

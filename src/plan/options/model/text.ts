@@ -95,7 +95,7 @@ export const resultTipOf = ({ cell, doubt }: OptionResult): string => {
   );
 };
 
-export const failuresText = (failures: readonly FailureKind[]): string =>
+const failuresText = (failures: readonly FailureKind[]): string =>
   listed(failures.map((failure) => phraseOf({ failure })));
 
 const platformText = (best: PlanOption, comparison: OptionComparison): string | false => {

@@ -100,7 +100,7 @@ const fixText = (fix: Fix): string => {
 };
 
 /** Returns a phrase for each part of a fix. Each completes "With …". */
-export const fixCandidateTexts = (
+const fixCandidateTexts = (
   { repairs, changes, fixes = [] }: FixCandidate,
   repaired = 'everything repaired and',
 ): string[] => [

@@ -6,7 +6,7 @@ import type { SimMs } from '../../../simulation/domain/units.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 
 /** Returns the store that backs a machine up most often. */
-export const freshestStoreOf = ({ stores }: World, vm: VmId) =>
+const freshestStoreOf = ({ stores }: World, vm: VmId) =>
   Object.values(stores)
     .filter((store) => covers(store, vm))
     .sort((a, b) => intervalOf(scheduleFor(a, vm)) - intervalOf(scheduleFor(b, vm)))

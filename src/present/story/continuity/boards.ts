@@ -25,7 +25,7 @@ const MAX_COLUMNS = 4;
 const MAX_LABEL = 40;
 
 /** A name is never cut, so that a neutral one can replace it. */
-export const labeled = (name: string, otherwise: string) =>
+const labeled = (name: string, otherwise: string) =>
   name.length <= MAX_LABEL ? { label: name } : { label: otherwise, detail: name };
 
 const missesOnlyLoss = ({ verdict, misses, downtimeMs }: Cell): boolean =>

@@ -124,7 +124,7 @@ export const isPoolTooSmall = (machines: readonly Sized[], hosts: number, pool: 
   spread(machines, volumesOfPool(hosts, pool)).isFull;
 
 /** Returns the volumes that all nodes share, and the volume of each machine. */
-export const sharedLuns = (
+const sharedLuns = (
   machines: readonly Sized[],
   { volumes: kind, os }: Pick<FormValues, 'volumes' | 'os'>,
 ) => {

@@ -1,6 +1,4 @@
 /** Bills and designs for tests that need no search. */
-import type { newDatacenterFileOf } from '../../../../simulation/domain/new-datacenter/file.ts';
-import { withSwitches } from '../../../../simulation/domain/setup/switches.ts';
 import type { Scenario } from '../../../../simulation/domain/scenario.ts';
 import { runToCompletion } from '../../../../lib/slices.ts';
 import type { Bill, LineKey, BillLine } from '../../../bill/model/bill.ts';
@@ -10,16 +8,6 @@ import { HardwareDesign } from '../hardware-design.ts';
 import { DesignList } from '../designs.ts';
 import { PlayCache } from '../play-cache.ts';
 import { BuildCache } from '../new-designs.ts';
-
-/** Gives a new datacenter a single switch, and the default domain controller on a separate computer. */
-export const withOneSwitch = (file: ReturnType<typeof newDatacenterFileOf>) => ({
-  ...withSwitches<Parameters<typeof withSwitches>[0]>(
-    file,
-    file.hosts.map(({ name }) => name),
-    1,
-  ),
-  servers: undefined,
-});
 
 /** The bill of a setup as it is, or of `option` against it. */
 export const billIn = (today: Scenario, option = today): Bill => new Biller(today).billOf(option);

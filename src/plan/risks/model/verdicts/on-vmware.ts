@@ -50,7 +50,7 @@ const lacksMemory = (scope: VerdictScope, countsTurnedOff = true): boolean =>
   );
 
 /** Returns a case as if the machines that lack memory came back after `downtimeMs`. */
-export const withEnoughMemory = (cell: CaseCell, downtimeMs: number): CaseCell => {
+const withEnoughMemory = (cell: CaseCell, downtimeMs: number): CaseCell => {
   const reasons = cell.reasons.filter(
     ({ kind, isHighlyAvailable }) => kind !== 'memory' || !isHighlyAvailable,
   );
@@ -74,7 +74,7 @@ const overcommitted = ({ analysis, cluster }: VerdictScope): VerdictScope => {
 };
 
 /** Whether the memory in use fits without the largest host, and no machine is larger than every remaining host. */
-export const fitsByUse = (scope: VerdictScope, { neededMB = 0, hasMB = Infinity }: ImportEvidence): boolean =>
+const fitsByUse = (scope: VerdictScope, { neededMB = 0, hasMB = Infinity }: ImportEvidence): boolean =>
   hasMB < Infinity && neededMB <= hasMB && capacityStatementOf(scope)?.oversized.length === 0;
 
 /** Describes a shortage of memory. Hosts are named only if their sizes are still those of the imported files. */

@@ -8,7 +8,7 @@ import { VerdictMark } from './verdict.tsx';
 import type { Cell } from '../../../../simulation/domain/failures/outcome.ts';
 import { FAILURE_LABELS } from '../../../../simulation/domain/failures/strike.ts';
 
-export function PaperResult({ cell }: { cell: Cell }) {
+function PaperResult({ cell }: { cell: Cell }) {
   const [{ time, loss }, allowed] = [cellText(cell), allowedText(cell.allowed)];
   const target = [cell.allowed.downtimeMs !== null && allowed.time, cell.misses.lostWork && allowed.loss]
     .filter(Boolean)

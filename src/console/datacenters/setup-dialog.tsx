@@ -224,7 +224,7 @@ function OfOpen({ first, files, onAgenda, ...props }: OpenProps & { first: Setup
 function OfOption({
   session,
   files,
-  onAgenda: _,
+  onAgenda: _onAgenda,
   ...props
 }: OpenProps & { session: SetupSession & ReadSetup }) {
   const { base, origin, kept, option } = session;

@@ -39,7 +39,9 @@ export class SharedRun<Value> {
     const earlier =
       subject !== undefined && last?.subject === subject ? (last.isOver ? last.value : last.earlier) : null;
     run.setState({ key, subject, stop, value: null, earlier, error: null, isOver: false }, true);
-    const show = (change: Partial<Run<Value>>) => void (stop.signal.aborted || run.setState(change));
+    const show = (change: Partial<Run<Value>>) => {
+      if (!stop.signal.aborted) run.setState(change);
+    };
     work({
       signal: stop.signal,
       whenSeen: this.audience.whenSeen,

@@ -13,6 +13,7 @@ import {
 } from './bill.ts';
 import type { TypedPrice, OwnLine, ProposalEntries } from '../../../simulation/domain/targets/proposal.ts';
 import { amountText, isLeftOut } from '../../../simulation/domain/business-figures/amount-text.ts';
+import { formatCount } from '../../../lib/format/format.ts';
 
 const isOwn = ({ key }: BillLine): boolean => key === 'own' || key === 'ownYearly';
 
@@ -65,8 +66,10 @@ export const billRowsOf = ({ lines }: Bill): BillRow[] =>
   );
 
 /** With up to three decimals, and none that is zero. */
-export const exactText = (value: number): string =>
-  value.toLocaleString('en-US', { maximumFractionDigits: 3 });
+export const exactText = (value: number): string => {
+  const [whole, ...decimals] = String(Number(value.toFixed(3))).split('.');
+  return [formatCount(Number(whole)), ...decimals].join('.');
+};
 
 /** Like `amountText`, with the cents of a price that has some. */
 export const unitPriceText = (price: number, currency: string): string => {

@@ -20,13 +20,7 @@ type FigureInputProps = {
   placeholder?: string | undefined;
 };
 
-function FigureInput({
-  name,
-  money,
-  factor,
-  label = FIGURES[name].label,
-  ...field
-}: FigureInputProps) {
+function FigureInput({ name, money, factor, label = FIGURES[name].label, ...field }: FigureInputProps) {
   const [runAction, readOnly] = [useRunAction(), useReadOnly()];
   const value = factor ? Math.round(money[name] / factor) : money[name];
   return (

@@ -26,7 +26,7 @@ const exported = async (host: Row = {}, { stopped = 0, Cluster = 'Main', answers
       VM: `off${i}`,
     })),
   ];
-  const hosts = hostRows(3, { '# Cores': 16, Cluster }).map(({ '# CPU': _, ...row }) => ({
+  const hosts = hostRows(3, { '# Cores': 16, Cluster }).map(({ '# CPU': _CPU, ...row }) => ({
     ...row,
     ...host,
   }));

@@ -1,6 +1,6 @@
 /** The options of a datacenter: setups with a name, each with its bill and the six failures. See docs/options.md. */
 import type { StoreKind } from '../../../simulation/domain/backup/store-kinds.ts';
-import { COLUMN_NAMES } from '../../../simulation/domain/targets/options.ts';
+import type { COLUMN_NAMES } from '../../../simulation/domain/targets/options.ts';
 import type { RetainableAsset } from '../../../simulation/domain/targets/targets.ts';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import type { Bill } from '../../bill/model/bill.ts';

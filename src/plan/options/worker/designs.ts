@@ -2,9 +2,12 @@
  * Lists the hardware that a suggestion may have: today's with other settings or added parts, and each recipe (standard design),
  * from owned parts or new ones. It does not depend on the targets, so stricter ones can never cost less.
  */
-import { Biller, worldOfSetup } from '../../bill/worker/biller.ts';
-import { PlayCache, type Work } from './play-cache.ts';
-import { BuildCache, builderFor, recipesFor, mergingRecipesFor, type DesignRecipe } from './new-designs.ts';
+import type { Biller } from '../../bill/worker/biller.ts';
+import { worldOfSetup } from '../../bill/worker/biller.ts';
+import type { PlayCache } from './play-cache.ts';
+import { type Work } from './play-cache.ts';
+import type { BuildCache } from './new-designs.ts';
+import { builderFor, recipesFor, mergingRecipesFor, type DesignRecipe } from './new-designs.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { localDisksIn } from '../../../simulation/engine/business/figures/open-design.ts';
 import { DRIVE_MB } from '../../../simulation/domain/business-figures/designs.ts';

@@ -3,7 +3,7 @@ import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import type { Design } from '../../../simulation/domain/business-figures/designs.ts';
 import type { Baseline } from '../../bill/worker/baseline.ts';
 import type { Bill } from '../../bill/model/bill.ts';
-import { Biller } from '../../bill/worker/biller.ts';
+import type { Biller } from '../../bill/worker/biller.ts';
 import { type ProtectionSet, protectionSetsFor, protectedBy } from './protection.ts';
 import type { Work } from './play-cache.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';

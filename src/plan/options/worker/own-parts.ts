@@ -14,7 +14,7 @@ import { hostSizesOf } from '../../bill/worker/bill-input.ts';
 import { estateOf, type WorkloadVm } from '../../bill/worker/machines.ts';
 import { marketIn, type RecipeParts, type DesignRecipe, type ChosenHosts } from './new-designs.ts';
 import { type SizedHostGroup, type HardwareMarket, maxHosts, type SizingRequirements } from './sizing.ts';
-import { HardwareDesign } from './hardware-design.ts';
+import type { HardwareDesign } from './hardware-design.ts';
 import { grownMachinesIn } from './growth.ts';
 import { remembered } from '../../../lib/remembered.ts';
 import type { Bill } from '../../bill/model/bill.ts';

@@ -5,7 +5,7 @@ import { PROTECTIONS } from '../../../simulation/what-if/changes/backups.ts';
 import { holdsData } from '../../../simulation/domain/backup/disaster.ts';
 import { type ScenarioStore, storesOf, MAX_STORES } from '../../../simulation/domain/backup/stores.ts';
 import { storeKindOf } from '../../../simulation/domain/backup/store-kinds.ts';
-import { Biller } from '../../bill/worker/biller.ts';
+import type { Biller } from '../../bill/worker/biller.ts';
 import { billOf } from '../../bill/model/bill.ts';
 
 /** A replica host outside the domain is not among them: its points are all younger than a break-in. */

@@ -115,7 +115,7 @@ it('given hosts that only the machines name, then the budget is that of the same
   const machines = machineRows(4, 4).map((row, i): Row => ({ ...row, Cluster: i < 2 ? 'East' : 'West' }));
   const [named, unnamed] = [
     await imported(machines),
-    await imported(machines.map(({ Host: _, ...row }) => row)),
+    await imported(machines.map(({ Host: _Host, ...row }) => row)),
   ].map((it) => optionsOf(it, {}, true));
   expect([named.isAssumed, bestIn(named)!.bill.total]).toEqual([true, bestIn(unnamed)!.bill.total]);
 });

@@ -2,12 +2,13 @@
  * Finds the cheapest hardware and backups that achieve a goal. It tries them in the order of their price, and the one that
  * it returns has been played in full.
  */
-import { HardwareDesign } from './hardware-design.ts';
+import type { HardwareDesign } from './hardware-design.ts';
 import { type ProtectionSet, EXTRAS } from './protection.ts';
 import { type FailureKind, isEveryday } from '../../../simulation/domain/failures/strike.ts';
 import { type Shortfall, type Goal, shortfallIn, smallerFirst, easedFor } from './goals.ts';
 import { mainSiteOf } from '../../../simulation/what-if/changes/backups.ts';
-import { PlayCache, type Work } from './play-cache.ts';
+import type { PlayCache } from './play-cache.ts';
+import { type Work } from './play-cache.ts';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import { remembered } from '../../../lib/remembered.ts';
 import { failuresChangedBy, causesOf } from '../../risks/worker/table/fixes.ts';

@@ -13,7 +13,7 @@ import { Biller } from '../../bill/worker/biller.ts';
 import { renewalOf } from '../../bill/worker/vmware.ts';
 import { rowsOf } from '../../../simulation/domain/failures/rows.ts';
 import { type DesignTools, DesignList } from './designs.ts';
-import { HardwareDesign } from './hardware-design.ts';
+import type { HardwareDesign } from './hardware-design.ts';
 import { describedOption, withAllResults, withResult } from './describe/option.ts';
 import { COLUMN_NAMES, todayOf } from '../../../simulation/domain/targets/options.ts';
 import { same } from '../../../lib/same.ts';

@@ -90,7 +90,7 @@ export const withOption = (
 };
 
 /** Returns a setup without its options. */
-export const todayOf = ({ options: _, ...setup }: Scenario): Scenario => setup;
+export const todayOf = ({ options: _options, ...setup }: Scenario): Scenario => setup;
 
 /** An option as Setup edits it: with today's machines, and in the place of the one that it `replaces`. */
 export type EditedOption = { name: string; replaces?: string | undefined; setup: Scenario };

@@ -1,6 +1,7 @@
 /** What is known about an option when it is described: its design, and how that differs from what is owned. */
 import type { Scenario } from '../../../../simulation/domain/scenario.ts';
-import { Biller, worldOfSetup } from '../../../bill/worker/biller.ts';
+import type { Biller } from '../../../bill/worker/biller.ts';
+import { worldOfSetup } from '../../../bill/worker/biller.ts';
 import { reusedBy } from '../../../bill/worker/bill-input.ts';
 import { findingsOf } from '../../../../simulation/domain/import/findings.ts';
 

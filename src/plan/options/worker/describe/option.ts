@@ -3,12 +3,13 @@ import type { PlanOption, OptionBreach } from '../../model/option.ts';
 import { type OptionContext, optionContextOf } from './context.ts';
 import { replacesStorage } from '../hardware-design.ts';
 import type { Scenario } from '../../../../simulation/domain/scenario.ts';
-import { Biller } from '../../../bill/worker/biller.ts';
+import type { Biller } from '../../../bill/worker/biller.ts';
 import { optionSketchOf } from './sketch.ts';
 import { optionChangesOf, todayCaptionOf, captionOf, otherEditsOf } from './changes.ts';
 import { optionConditionsOf } from './conditions.ts';
 import { type FailureKind, FAILURE_KINDS } from '../../../../simulation/domain/failures/strike.ts';
-import { PlayCache, type Work } from '../play-cache.ts';
+import type { PlayCache } from '../play-cache.ts';
+import { type Work } from '../play-cache.ts';
 import { optionResultOf } from '../../model/row-cell.ts';
 import { columnOf } from '../../../../simulation/domain/failures/column.ts';
 

@@ -1,7 +1,7 @@
 /** Finds the best option for other answers, each set of answers once. */
 import { type OptionComparison, bestIn, missedBy, meetsAll } from '../../model/comparison.ts';
 import type { StoredTargets } from '../../../../simulation/domain/targets/stored-targets.ts';
-import { AnsweredImport } from './answered.ts';
+import type { AnsweredImport } from './answered.ts';
 import { PlayCache } from '../play-cache.ts';
 import { BuildCache } from '../new-designs.ts';
 import type { Scenario } from '../../../../simulation/domain/scenario.ts';

@@ -4,7 +4,7 @@ import { runToCompletion } from '../../../../lib/slices.ts';
 import type { Bill, LineKey, BillLine } from '../../../bill/model/bill.ts';
 import { Biller } from '../../../bill/worker/biller.ts';
 import { movedToHyperV } from '../../../../simulation/replay/setup/platform.ts';
-import { HardwareDesign } from '../hardware-design.ts';
+import type { HardwareDesign } from '../hardware-design.ts';
 import { DesignList } from '../designs.ts';
 import { PlayCache } from '../play-cache.ts';
 import { BuildCache } from '../new-designs.ts';

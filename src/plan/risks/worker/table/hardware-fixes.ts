@@ -16,7 +16,7 @@ import type { Scenario } from '../../../../simulation/domain/scenario.ts';
 import { fixLabels } from '../../model/fix-text.ts';
 import { named } from '../../../../simulation/engine/checks/names.ts';
 import { candidatesFor } from '../candidates.ts';
-import { Biller } from '../../../bill/worker/biller.ts';
+import type { Biller } from '../../../bill/worker/biller.ts';
 import { priceBetween } from './offers.ts';
 import { notPricedIn } from '../../../../simulation/domain/business-figures/not-priced.ts';
 

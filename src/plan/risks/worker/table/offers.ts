@@ -17,7 +17,7 @@ import { exactText } from '../../../bill/model/entries.ts';
 import { formatQuantity } from '../../../../lib/format/format.ts';
 import { type ProtectionKind, PROTECTION_KINDS } from '../../../../simulation/domain/replay/changes.ts';
 import type { Scenario } from '../../../../simulation/domain/scenario.ts';
-import { Biller } from '../../../bill/worker/biller.ts';
+import type { Biller } from '../../../bill/worker/biller.ts';
 import { parseScenario } from '../../../../simulation/scenario/parse.ts';
 import { toFile } from '../../../../simulation/scenario/to-file.ts';
 

@@ -102,7 +102,7 @@ export const LAYERS: Record<string, Layer> = {
   components: {
     paths: ['console/components', 'plan/components'],
     imports: ['view-models', 'store', 'ui', 'domain'],
-    packages: ['react'],
+    packages: ['react', 'zustand'],
   },
   'setup-draft': {
     paths: ['console/features/setup/draft', 'console/features/setup/tables'],
@@ -163,7 +163,7 @@ export const LAYERS: Record<string, Layer> = {
   },
   story: {
     paths: ['present/story'],
-    imports: ['pool', 'years', 'bill', 'options', 'risks', 'files', 'conditions', ...PLAYING],
+    imports: ['pool', 'years', 'bill', 'options', 'risks', 'what-if', 'files', 'conditions', ...PLAYING],
     packages: ['zod'],
   },
   drill: { paths: ['learn/drill'], imports: ['conditions', ...PLAYING], packages: ['zod'] },

@@ -76,7 +76,7 @@ test('given an outage, then its cost is the same everywhere, and targets lead to
   const columns = optionTable(page).locator('.option-name');
   await test.step('an edited copy is a further column, which leaves today as it is and outlasts a reload', async () => {
     await page.getByRole('button', { name: 'Edit a copy' }).click();
-    const setup = page.getByRole('dialog', { name: 'Option: Copy of All targets' });
+    const setup = page.getByRole('dialog', { name: 'Option', exact: true });
     await setupCell(setup, 'Hosts', 'NODE1', 3).click();
     await typeKeys(page, '64\t');
     await setup.getByRole('button', { name: 'Save option' }).click();

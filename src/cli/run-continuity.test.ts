@@ -33,7 +33,7 @@ it('given missed targets, when ndjson is asked for, then each cell is a line as 
   expect(out[22]).toBe(
     '{"kind":"cell","service":"Files","failure":"ransomware","downtimeMs":null,"lostWorkMs":null}',
   );
-  expect(JSON.parse(out[24])).toMatchObject({ kind: 'purchase', purchase: 'cloud', price: 1_594 });
+  expect(JSON.parse(out[24])).toMatchObject({ kind: 'purchase', purchase: 'cloud', price: 1_596 });
 });
 
 it('given a way back within every target, then the text says so, and the exit code is 0', () => {

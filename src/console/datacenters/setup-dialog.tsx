@@ -22,7 +22,7 @@ import type { LazyFiles } from './lazy-files.ts';
 import { saveEditedSetup, type ReadSetup } from './save-setup.ts';
 import { sessionFor, useStoredDraft, type SetupSession } from './setup-draft.ts';
 import type { EditedOption } from '../../simulation/domain/targets/options.ts';
-import { companyChangeIn } from '../../simulation/replay/setup/option.ts';
+import { companyChangeIn } from '../../simulation/domain/targets/company-change.ts';
 
 type Props = { onImport: () => void; onAgenda: () => void; onClose: () => void };
 
@@ -247,7 +247,7 @@ function OfOption({
     label: 'Save option',
     notice:
       useDraftWarning(isStored) ||
-      'Today’s setup stays as it is. Machines, services and prices come from it.',
+      `“${option!.name}” takes its machines and services from today’s setup, which stays as it is.`,
     problem: error?.message ?? null,
     isPending,
   };
@@ -256,7 +256,7 @@ function OfOption({
       {...SHARED}
       {...props}
       {...{ kept, onDraft, saving }}
-      title={`Option: ${option!.name}`}
+      title="Option"
       scenario={base}
       onClose={close}
     />

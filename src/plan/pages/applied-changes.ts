@@ -2,7 +2,7 @@
 import type { Answers } from '../inventory-facts/model/fact.ts';
 import { hasRealNames } from '../../simulation/domain/import/real-names.ts';
 import { isTried, type FixCandidate } from '../../simulation/domain/replay/applied-change.ts';
-import type { ImportInput } from '../import/inventory/review.ts';
+import { type ImportInput, SUGGESTED } from '../import/inventory/review.ts';
 import { formatQuantity } from '../../lib/format/format.ts';
 import { askFiles } from '../../simulation/replay/files/client.ts';
 import { askFacts } from '../options/worker/client.ts';
@@ -76,7 +76,7 @@ export const createAppliedChanges = (files: DatacenterFiles): AppliedChanges => 
     reimport: async (file, input) => {
       const [read, before] = await Promise.all([askFiles('read', [file]), importOf(files)]);
       if (!read.ok) throw new Error(read.problems[0].reason);
-      const isRetitled = input.choices.title !== before?.choices.title;
+      const isRetitled = input.choices.title !== (before?.choices ?? SUGGESTED).title;
       return change(
         (history) => askTable('reimported', [history, read.scenario]),
         (name) => (isRetitled ? read.scenario.name : name),

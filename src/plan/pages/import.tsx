@@ -60,7 +60,7 @@ function Importing({
   const kept = again && use(again);
   const [input] = useState(() => kept ?? { sources: given.map(inventorySourceOf), choices: SUGGESTED });
   const open = async ({ file, input: used }: ImportResult, keep: boolean) =>
-    kept
+    again
       ? changeDesign(files, ({ reimport }) => reimport(file, used)).then(
           ({ run }) => ({ ok: true, run }) as const,
           ({ message }: Error) => ({ ok: false, message }) as const,
@@ -85,7 +85,7 @@ function Importing({
       assessment={{ fits: canAssess, open: assess }}
       openFile={open}
       onAssess={() => leaveFor('assessment')}
-      onOpened={kept ? onClose : () => leaveFor('weak-points')}
+      onOpened={again ? onClose : () => leaveFor('weak-points')}
       onClose={onClose}
     />
   );

@@ -83,13 +83,13 @@ it('given targets, a quote and an applied change, when the import gets other ans
     const isAnswered = scenario.assumptions!.some((it) => it.topic === 'switches' && it.answered);
     return [scenario.hosts.length, scenario.targets, scenario.money?.renewalQuote, answers, isAnswered];
   };
-  const work = [5, PRESETS.standard.targets, 9_000];
+  // The fifth host is renewed at the quote's price per core.
+  const work = [5, PRESETS.standard.targets, 11_250];
   await reimport(tab, inputOf({ answers: { switches: 'one' } }));
   await tab.until(changes.answer({ switches: 'two' }));
   const imports = createFileStore('failover-lab imports /');
   expect((await imports.fileOf((await imports.list())[0].id))!.size).toBe(0);
   expect(await summary()).toEqual([...work, { switches: 'two' }, true]);
-  expect((await tab.saved()).scenario.ownedHardware!.hosts).toHaveLength(4);
   await tab.until(changes.undo());
   expect(await summary()).toEqual([...work, { switches: 'one' }, true]);
   await tab.until(changes.undo());

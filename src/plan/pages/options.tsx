@@ -46,8 +46,10 @@ export function Options({ tab, goTo, files, onOpen, onSetup, onPrint, onPresent 
         change(async () => ({
           scenario: await askOptions('builtSetupOf', [today, { name, kind, setup }, earlierName()]),
           past: null,
+          notice: `“${name}” is now today’s setup. Ctrl+Z brings back the earlier one.`,
         })),
       ),
+    onPlatform: (...args) => askOptions('onPlatform', args),
     edit: (option) => onOpen({ kind: 'setup', section: 'hosts', option }),
   };
   return (

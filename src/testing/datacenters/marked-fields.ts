@@ -93,6 +93,8 @@ const withRareFields = ({ vms, ...file }: Plain): Plain => {
     hostGroups: [{ name: 'Outer' }, { name: 'Inner', parent: 'Outer' }],
     applied: [{ fixes }],
     backupStores: [{ name: 'Shelf' }],
+    options: [{ name: 'Offer', setup: { ...file, vms } }],
+    proposal: { ownLines: [{ item: 'Care', quantity: 1, option: 'Offer' }] },
     tests: [{ date: '2024-05-06', what: 'Drill', store: 'Shelf', service: 'Picking' }],
   };
 };

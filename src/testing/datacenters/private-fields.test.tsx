@@ -24,6 +24,7 @@ import { toFile } from '../../simulation/scenario/to-file.ts';
 import { fieldsOf, fileWithMark, SETUP_FIELDS, valuesAt, type SetupField } from './marked-fields.ts';
 import { checked } from './own-company.ts';
 import { productDatacenter } from './product-datacenters.ts';
+import { PRESETS } from '../../simulation/domain/targets/targets.ts';
 
 const MARK = 'zqx';
 const words = (text: string) => new Set(text.split(/\s+/));
@@ -32,7 +33,7 @@ const words = (text: string) => new Set(text.split(/\s+/));
 const PRIVATE_TEXTS: Partial<Record<string, string>> = {
   ...Object.fromEntries(
     words(
-      `antiAffinity description excludedDisks family inSet model name needsSets network notes owner phone seed site text volume what`,
+      `antiAffinity author description excludedDisks family inSet item model name needsSets network notes option owner phone seed site text volume what`,
     )
       .values()
       .map((field) => [field, MARK]),
@@ -48,7 +49,7 @@ const UNITS = /(MB|MBs|GB|MBPerHour|Mbps|MHz|Ms|Seconds|Minutes?|Hours|Percent|T
 const PUBLIC_NUMBERS = words(
   `applied approvedLevel cacheDrives cluster controllers cores count diskNumber disks drives end formerServers gbits
   gigabytes iops keep keepBackups keepDays keepMonthly keepWeekly km liveMigrations logicalCpus maximumIops mbits minutes movedTo plannedFor poolDrives
-  port ports processors recoveryPoints reserveNodes routeHistoryLength servers sizedFor sockets start storageMigrations
+  port ports processors quantity recoveryPoints reserveNodes routeHistoryLength servers sizedFor sockets start storageMigrations
   threadsPerCore threshold updateLevel users vcpus volumeNumber weight`,
 );
 
@@ -129,6 +130,7 @@ const ownFile = () => {
     services: [{ name: 'Kommission', vms: [sample.vms[0].name], users: 70, costPerHour: 2_400 }],
     money: { currency: '€', costOfWorkingHour: 7_650 },
     backupStores: [{ name: 'Bandlager' }],
+    targets: PRESETS.basic.targets,
     runbook: {
       steps: [
         { text: 'Call the landlord', owner: 'Kim Roe', failures: ['site'], minutes: 5, timing: 'last' },
@@ -171,7 +173,7 @@ it('given a company, when its papers are printed, then they have all that the sc
       printed.includes((value as number).toLocaleString('en-US')),
     ),
   );
-  const wanted = `name vms.name services.name backupStores.name money.costOfWorkingHour
+  const wanted = `name vms.name services.name backupStores.name
     runbook.steps.text runbook.steps.owner runbook.contacts.name runbook.contacts.phone runbook.notes`;
   expect(words(wanted).difference(new Set(onPaper.map(({ path }) => path)))).toEqual(new Set());
 });

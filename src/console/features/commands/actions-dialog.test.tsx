@@ -65,9 +65,9 @@ describe('the list', () => {
   it('given everything, then each action and each fault is in it, in the groups of the contract', () => {
     opened();
     const operations = Object.values(OPERATIONS).filter(
-      ({ method, tag }) => method !== 'GET' && tag !== 'History',
+      ({ method, tag }) => method !== 'GET' && tag !== 'History' && tag !== 'Cost',
     ).length;
-    expect(options().length).toBeGreaterThanOrEqual(operations - 1 + FAULT_KINDS.length);
+    expect(options().length).toBeGreaterThanOrEqual(operations + FAULT_KINDS.length);
     expect(screen.getByRole('group', { name: 'Virtual machines' })).toBeTruthy();
     expect(screen.getByRole('group', { name: 'Faults: Hosts' })).toBeTruthy();
   });

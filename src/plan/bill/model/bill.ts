@@ -10,6 +10,8 @@ export type BillItem = {
   unitPrice: number;
   /** Our unit price, if the user has typed another. */
   estimate?: number | undefined;
+  /** Of support: the quantity at our estimates, if typed prices have changed it. */
+  estimatedQuantity?: number | undefined;
   /** The figure that is the unit price, and so has its source. */
   figure?: FigureName;
   /** The hosts, arrays and stores that it buys or enlarges. */

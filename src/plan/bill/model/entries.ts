@@ -14,11 +14,12 @@ import {
 import type { TypedPrice, OwnLine, ProposalEntries } from '../../../simulation/domain/targets/proposal.ts';
 import { amountText, isLeftOut } from '../../../simulation/domain/business-figures/amount-text.ts';
 import { formatCount } from '../../../lib/format/format.ts';
+import { sumOf } from '../../../lib/format/numbers.ts';
 
 const isOwn = ({ key }: BillLine): boolean => key === 'own' || key === 'ownYearly';
 
 /** A line that has other typed prices gets its estimates back first. */
-export const withTypedPrices = (line: BillLine, typed: readonly TypedPrice[] = []): BillLine => {
+const atTypedPrices = (line: BillLine, typed: readonly TypedPrice[] = []): BillLine => {
   const items = line.items.map(({ estimate, ...it }): BillItem => {
     const [unitPrice, ours] = [
       typed.find((one) => one.item === it.label)?.unitPrice,
@@ -27,6 +28,28 @@ export const withTypedPrices = (line: BillLine, typed: readonly TypedPrice[] = [
     return unitPrice === undefined ? { ...it, unitPrice: ours } : { ...it, unitPrice, estimate: ours };
   });
   return lineOf(line.key, items, line.label);
+};
+
+const SUPPORTED = new Set<LineKey>(['hosts', 'storage', 'network']);
+
+/** Support is paid on the price of the hardware, so it follows the typed prices. */
+export const withTypedPrices = (lines: readonly BillLine[], typed?: readonly TypedPrice[]): BillLine[] => {
+  const priced = lines.map((line) => atTypedPrices(line, typed));
+  const hardware = priced.flatMap(({ key, items }) => (SUPPORTED.has(key) ? items : []));
+  const more = sumOf(hardware, (it) =>
+    it.isWork ? 0 : it.quantity * (it.unitPrice - (it.estimate ?? it.unitPrice)),
+  );
+  return priced.map((line) => {
+    if (line.key !== 'support' || line.items.length === 0) return line;
+    const { estimatedQuantity, ...first } = line.items[0];
+    const ours = estimatedQuantity ?? first.quantity;
+    const quantity = more === 0 ? ours : Math.max(1, Math.round(1_000 * ours + more)) / 1_000;
+    return lineOf(
+      line.key,
+      line.items.with(0, { ...first, quantity, ...(more !== 0 && { estimatedQuantity: ours }) }),
+      line.label,
+    );
+  });
 };
 
 /** A line of Today is part of the upkeep, which every option has too. */
@@ -46,7 +69,10 @@ export const withEntries = (
         : [],
     );
   return withLines(bill, [
-    ...bill.lines.flatMap((line) => (isOwn(line) ? [] : withTypedPrices(line, unitPrices))),
+    ...withTypedPrices(
+      bill.lines.filter((line) => !isOwn(line)),
+      unitPrices,
+    ),
     lineOf('own', itemsOf(false)),
     lineOf('ownYearly', itemsOf(true)),
   ]);

@@ -151,7 +151,12 @@ function OwnRow({ at, option, entries, change, currency, disabled }: Omit<Props,
   );
 }
 
-export function BillTable({ bill, term, ...props }: Props & { term: string }) {
+export function BillTable({
+  bill,
+  term,
+  hasOwnLines,
+  ...props
+}: Props & { term: string; hasOwnLines: boolean }) {
   const { entries, change, option, currency, disabled } = props;
   const { ownLines = [] } = entries;
   const line = { item: 'Further item', quantity: 1, ...(option === COLUMN_NAMES.today && { option }) };
@@ -178,8 +183,10 @@ export function BillTable({ bill, term, ...props }: Props & { term: string }) {
               />
             ),
         )}
-        {ownLines.map((it, at) => countsIn(it, option) && <OwnRow key={at} {...props} at={at} />)}
-        {disabled === undefined && ownLines.length < PROPOSAL_LIMITS.lines && (
+        {ownLines.map(
+          (it, at) => hasOwnLines && countsIn(it, option) && <OwnRow key={at} {...props} at={at} />,
+        )}
+        {hasOwnLines && disabled === undefined && ownLines.length < PROPOSAL_LIMITS.lines && (
           <tr>
             <td colSpan={5} className="bill-add">
               <LinkButton onClick={() => change({ ownLines: [...ownLines, line] })}>

@@ -176,3 +176,18 @@ it('given disks inside a host, whether unused or in two sets, then none is bille
   for (const setup of [today, unused, twoSets])
     expect(billRowsOf(boughtNew(setup)).filter(({ label }) => label.includes('Array'))).toHaveLength(1);
 });
+
+it('given a typed price of a host, then its support follows, on the page as in the worker, and returns with our estimate', () => {
+  const setup = productDatacenter('three-nodes');
+  const ours = boughtNew(setup);
+  const { label, unitPrice, quantity } = lineIn(ours, 'hosts')!.items[0];
+  const proposal = { unitPrices: [{ item: label, unitPrice: unitPrice - 2_000 }] };
+  const typed = withEntries(ours, 'Offer', proposal);
+  expect([ours.now - typed.now, ours.perYear - typed.perYear]).toEqual([2_000 * quantity, 200 * quantity]);
+  const inWorker = boughtNew({ ...setup, proposal });
+  expect(
+    [inWorker, withEntries(inWorker, 'Offer', proposal), withEntries(inWorker, 'Offer')].map(
+      ({ total }) => total,
+    ),
+  ).toEqual([typed.total, typed.total, ours.total]);
+});

@@ -105,7 +105,10 @@ export const listPriceShareIn = ({ pricing: { money }, listPrice }: Baseline): n
 
 /** Gives lines the vendor's discount, and then the prices that the user has typed. */
 export const atOwnPrices = (lines: readonly BillLine[], baseline: Baseline): BillLine[] =>
-  lines.map((line) => withTypedPrices(atShare(line, listPriceShareIn(baseline)), baseline.unitPrices));
+  withTypedPrices(
+    lines.map((line) => atShare(line, listPriceShareIn(baseline))),
+    baseline.unitPrices,
+  );
 
 /** Without `owned`, everything is bought. */
 export const designBillOf = (billed: BilledDesign, owned: Design | undefined, baseline: Baseline): Bill => {

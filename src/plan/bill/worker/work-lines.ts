@@ -20,7 +20,6 @@ import { formatPercent } from '../../../lib/format/format.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 import { type BillInput, formerOf, hostSizesOf, isOnOwnDisks, isStretched } from './bill-input.ts';
 import type { Money } from '../../../simulation/domain/business-figures/money.ts';
-import { amountText, plainCurrency } from '../../../simulation/domain/business-figures/amount-text.ts';
 
 /**
  * Returns the owned cluster or host that `pool` continues, on the same platform and storage. Its machines need not
@@ -101,7 +100,7 @@ export const retiringLine = ({ design, owned, reused, money }: BillInput): BillL
 /** Servers get the cheaper next-day contract if their repair time allows it. Arrays and switches keep the four-hour contract. */
 const supportItems = ({ hardware, computers }: Price, money: Money, share: number): BillItem[] => {
   const nextDay = hasNextDayRepair(money) ? computers : 0;
-  const per = `per ${amountText(1_000, plainCurrency(money.currency))} of hardware`;
+  const per = 'per 1,000 that the hardware costs';
   return [
     item(`Four-hour support, ${per}`, 10 * money.supportPercent, (share * (hardware - nextDay)) / 1_000),
     item(`Next-day support, ${per}`, 10 * money.nextDaySupportPercent, (share * nextDay) / 1_000),

@@ -29,7 +29,8 @@ type ImportDialogProps = Omit<ReviewTools, 'onAdd'> & {
   onClose: () => void;
 };
 
-const WORK_IS_KEPT = 'Your targets, prices and changes are kept. Undo returns to the earlier import.';
+const WORK_IS_KEPT =
+  'Your services, roles, backups, targets, prices and options are kept. Sizes follow the files. Undo returns to the earlier import.';
 
 export function ImportDialog({
   given,
@@ -49,7 +50,6 @@ export function ImportDialog({
   const page = useRef<HTMLDivElement>(null);
   useIncoming(add, sources.length > 0);
   useNoteOfReview(sources.length > 0);
-  const isChange = isAgain && given.sources.length > 0;
   const onAdd = () => chooseFiles(add);
   const open = () => {
     if (!focusBadFigure(page.current) && shown?.file)
@@ -61,7 +61,7 @@ export function ImportDialog({
       : `The import stopped (${failure}). Check the connection, then try again.`;
   return (
     <Dialog
-      title={isChange ? 'Import again' : 'Import your own cluster'}
+      title={isAgain ? 'Import again' : 'Import your own cluster'}
       open
       wide
       onClose={onClose}
@@ -70,7 +70,7 @@ export function ImportDialog({
         <>
           <div className="import-note">
             {problem === null ? (
-              shown?.file && (isChange ? WORK_IS_KEPT : opening.kept)
+              shown?.file && (isAgain ? WORK_IS_KEPT : opening.kept)
             ) : (
               <FormProblem>{problem}</FormProblem>
             )}
@@ -84,7 +84,7 @@ export function ImportDialog({
             >
               {opening.isLost
                 ? 'Import anyway'
-                : isChange
+                : isAgain
                   ? 'Change the import'
                   : 'Import and find weak points'}
             </Button>
@@ -98,7 +98,12 @@ export function ImportDialog({
         ) : isPending ? (
           <p role="status">Reading {sources.length === 1 ? sources[0].name : `${sources.length} files`}…</p>
         ) : (
-          <StartPage lacksFiles={isAgain && !isChange} onChoose={onAdd} onText={add} onAssess={onAssess} />
+          <StartPage
+            lacksFiles={isAgain && given.sources.length === 0}
+            onChoose={onAdd}
+            onText={add}
+            onAssess={onAssess}
+          />
         )}
       </div>
     </Dialog>

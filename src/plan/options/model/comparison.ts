@@ -63,7 +63,7 @@ export const compareOptions = (
   );
   const options = [...others, ...(own?.options ?? []), ...stay].map((it) => ({
     ...it,
-    bill: withEntries(it.bill, it.name, entries),
+    bill: withEntries(it.bill, it.name, it.kind === 'former' ? { unitPrices: entries?.unitPrices } : entries),
   }));
   const isDecided = suggestions.isDecided && own !== null;
   const eligible =

@@ -4,7 +4,7 @@ import { isMiss } from '../../../simulation/domain/failures/judge.ts';
 import { YEAR_MS, HOUR, DAY } from '../../../simulation/domain/units.ts';
 import { phraseOf, spokenName, downtimeText } from '../../risks/model/table/text.ts';
 import { roundedTimeText } from '../../../simulation/domain/targets/time-text.ts';
-import { type OptionComparison, missedBy, rivalPlatformOf } from './comparison.ts';
+import { type OptionComparison, missedBy, rivalPlatformOf, meetsAll } from './comparison.ts';
 import { amountText } from '../../../simulation/domain/business-figures/amount-text.ts';
 import { capitalizeFirst } from '../../../simulation/domain/text/listed.ts';
 import { spelled } from '../../risks/model/wording.ts';
@@ -71,7 +71,8 @@ export const claimText = (option: PlanOption, comparison: OptionComparison): str
       ? `No option meets all our targets. This comes closest.`
       : `${among} is the cheapest that misses no target that we can judge.`;
   const rival =
-    recommended && `“${recommended.name}” meets all, for ${amountText(recommended.bill.total, currency)}.`;
+    recommended &&
+    `“${recommended.name}” ${meetsAll(option) ? 'does too' : 'meets all'}, for ${amountText(recommended.bill.total, currency)}.`;
   return sentences(standingText(option, comparison), rival ?? '');
 };
 

@@ -83,8 +83,12 @@ const WAITS: Record<Wait, string> = {
 };
 
 /** Completes "Its machines are down because". */
-export const awaitedText = ({ waitsFor, overload }: Cell): string =>
-  overload ? 'the other nodes lack cores' : WAITS[waitsFor];
+export const awaitedText = ({ waitsFor, overload, needsDirectory, lastMachine }: Cell): string => {
+  if (overload) return 'the other nodes lack cores';
+  return needsDirectory && lastMachine && waitsFor !== 'directory'
+    ? `they need the directory on ${lastMachine}`
+    : WAITS[waitsFor];
+};
 
 /** Names the service and the case that a cell stands for. */
 export const resultTipOf = ({ cell, doubt }: OptionResult): string => {
@@ -189,6 +193,11 @@ export const proposalHeadlineOf = (option: PlanOption, { renewal, isOwned }: Opt
   const hosts = sketch.sites.flatMap((it) => it.hosts);
   const phrases = changes.flatMap(({ phrase }) => phrase ?? []);
   const buysAll = hosts.every(({ isNew }) => isNew);
+  const bought = changes.find(({ parts }) =>
+    hosts.some(({ name, isNew, machines }) => isNew && machines > 0 && parts.includes(name)),
+  );
+  if (renewal && bought?.phrase)
+    return `${isOnVmware ? 'Stay on VMware' : 'Move to Hyper-V'}, with ${bought.phrase}.`;
   const first = renewal
     ? isOnVmware
       ? 'Stay on VMware'

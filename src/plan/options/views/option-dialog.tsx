@@ -160,6 +160,7 @@ export function OptionDialog(props: Props) {
             option={name}
             currency={comparison.currency}
             term={termText(comparison)}
+            hasOwnLines={kind !== 'former'}
           />
           {bill.byCluster && (
             <p className="ui-muted">

@@ -6,12 +6,14 @@ import {
   MAX_OPTIONS,
   freeOptionName,
   optionNameProblem,
+  COLUMN_NAMES,
 } from '../../../simulation/domain/targets/options.ts';
 import type { OptionsRun } from './use-options.ts';
 import { useNotify } from '../../../console/ui/layout/notices.tsx';
 import { useReadOnly } from '../../../console/store/selectors/rows.ts';
 import { useReplacement } from '../../../console/api-hooks/commands.ts';
-import { keptOnVmware, movedToHyperV } from '../../../simulation/replay/setup/platform.ts';
+import { tidyProposal } from '../../../simulation/domain/targets/proposal.ts';
+import { countsIn } from '../../bill/model/entries.ts';
 
 /** Each rejects with the reason if nothing was changed. */
 export type OptionTools = {
@@ -20,6 +22,7 @@ export type OptionTools = {
   open: (setup: Scenario) => Promise<unknown>;
   build: (option: PlanOption, today: Scenario) => Promise<unknown>;
   edit: (option: EditedOption) => void;
+  onPlatform: (setup: Scenario, today: Scenario, staysOnVmware: boolean) => Promise<Scenario>;
 };
 
 export const useOptionActions = (
@@ -59,9 +62,24 @@ export const useOptionActions = (
     },
     edit: ({ name, setup: own }: PlanOption) => tools.edit({ name, replaces: name, setup: own }),
     tryIt: ({ name, setup: own }: PlanOption) =>
-      attempt(() =>
-        tools.open({ ...own, name: `${own.name.slice(0, 36)}: ${name}`, runbook: setup!.runbook }),
-      ),
+      attempt(async () => {
+        await tools.open({
+          ...own,
+          name: `${own.name.slice(0, 36)}: ${name}`,
+          runbook: setup!.runbook,
+          proposal: tidyProposal({
+            ...entries.entries,
+            ownLines: entries.entries.ownLines?.flatMap((it) =>
+              countsIn(it, name) ? { ...it, option: COLUMN_NAMES.today } : [],
+            ),
+          }),
+        });
+        notify({
+          kind: 'info',
+          title: `You are trying “${name}”`,
+          text: 'Your own datacenter is unchanged, under File, Open.',
+        });
+      }),
     build: (option: PlanOption) =>
       attempt(() => {
         onShow(null);
@@ -78,10 +96,9 @@ export const useOptionActions = (
     },
     remove: (name: string) => replace(name, null),
     setPlatform: ({ name, setup: own }: PlanOption, staysOnVmware: boolean) =>
-      replace(name, {
-        ...storedOf(name),
-        setup: staysOnVmware ? keptOnVmware(own, setup!) : movedToHyperV(own),
-      }),
+      attempt(async () =>
+        tools.store({ ...storedOf(name), setup: await tools.onPlatform(own, setup!, staysOnVmware) }, name),
+      ),
   };
 };
 

@@ -149,7 +149,11 @@ export const builderFor = (
   imported: Findings | undefined,
   { cache = new BuildCache(), places, scale = 1 }: BuildOptions = {},
 ) => {
-  const [market, estates] = [marketIn(world), grownMachinesIn(world, imported, scale)];
+  const [market, listed] = [marketIn(world), new Set(setup.vms.map(({ name }) => name))];
+  // A setup leaves out what is only passing, such as the machine of a test failover.
+  const estates = grownMachinesIn(world, imported, scale)
+    .map((all) => all.filter(({ settings }) => listed.has(settings.name)))
+    .filter(({ length }) => length > 0);
   const states = new Map(estates.flat().map(({ settings }) => [settings.name, settings.state]));
   // The world can have fewer machines than the setup, if a part of the datacenter is planned.
   const vms = setup.vms.flatMap((vm) => (states.has(vm.name) ? { ...vm, state: states.get(vm.name)! } : []));

@@ -22,9 +22,9 @@ import type { OwnLine } from '../../../simulation/domain/targets/proposal.ts';
 import { billRowsOf } from '../../bill/model/entries.ts';
 import { builtSetupOf } from './built.ts';
 import { isEligible } from '../model/comparison.ts';
-import { companyChangeIn } from '../../../simulation/replay/setup/option.ts';
 import { designOf } from '../../risks/worker/testing/inventories.ts';
 import { withChanges } from '../../risks/worker/applied/reimported.ts';
+import { companyChangeIn } from '../../../simulation/domain/targets/company-change.ts';
 
 const TODAY: Scenario = { ...withPreset(productDatacenter('three-nodes')), alreadyOwned: true };
 const SUGGESTED = optionsOf(TODAY).recommended!;

@@ -224,7 +224,12 @@ export function* ownOptionsOf(setup: Scenario, cache = new PlayCache()): Work<Ow
     else
       own.options.push(
         yield* withAllResults(
-          describedOption({ key: ownKeyOf(name), kind: former ? 'former' : 'own', name }, whole, biller),
+          // An earlier setup has the price that keeping it would have had.
+          describedOption(
+            { key: ownKeyOf(name), kind: former ? 'former' : 'own', name },
+            whole,
+            former ? new Biller(whole) : biller,
+          ),
           cache,
         ),
       );

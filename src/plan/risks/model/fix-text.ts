@@ -30,6 +30,7 @@ const LABELS: Partial<Record<ChangeKind, LabelsInput>> = {
   secondNetwork: adding('cluster network'),
   secondDomainController: adding('domain controller'),
   replicaSite: adding('replica site'),
+  standbyHost: adding('standby host'),
   frequentReplicas: { name: 'replication every 30 s', heading: 'Replicate every 30 s' },
   continuousCopy: { name: 'continuous replication', heading: 'Replicate continuously' },
   synchronousCopy: { name: 'synchronous replication', heading: 'Replicate synchronously' },

@@ -9,7 +9,7 @@ import {
   FAILURE_LABELS,
   type RunbookStrike,
 } from '../../../simulation/domain/failures/strike.ts';
-import { harmMs } from '../../../simulation/domain/failures/judge.ts';
+import { harmMs, isMiss } from '../../../simulation/domain/failures/judge.ts';
 import { fittingSentence } from '../continuity/write.ts';
 import { spokenName, downtimeText } from '../../../plan/risks/model/table/text.ts';
 import { capitalizeFirst } from '../../../simulation/domain/text/listed.ts';
@@ -73,7 +73,8 @@ const failureBeat = (when: string, { results }: PlanOption, failure: FailureKind
     result: endingText(cell, time),
     figures: fixed({
       downtime: Boolean(downtimeMs) && lostWorkMs !== null && time,
-      allowed: allowed.downtimeMs !== null && limitText(allowed.downtimeMs),
+      // Services have different limits, so only one that is missed is named.
+      allowed: isMiss(cell) && allowed.downtimeMs !== null && limitText(allowed.downtimeMs),
       'of work lost': lostWorkMs === null ? 'All' : lostWorkMs > 0 && roundedTimeText(lostWorkMs),
     }),
     say: notes(resultTipOf(result)),

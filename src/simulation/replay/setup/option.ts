@@ -9,7 +9,7 @@ import { newestVersionOf } from '../../domain/versions/versions.ts';
 import { memoryFileAtStartMB } from '../../domain/machines/start-space.ts';
 import { allocatedMB } from '../../domain/storage/array-capacity.ts';
 import { usablePoolMB } from '../../domain/pools/layouts.ts';
-import { vmsLackingCapacity } from '../../domain/import/evidence.ts';
+import { vmsLackingCapacity, type ImportEvidence } from '../../domain/import/evidence.ts';
 import { followNames } from '../../scenario/references.ts';
 import { ownPartOf } from '../../domain/targets/options.ts';
 import { parseScenario } from '../../scenario/parse.ts';
@@ -18,13 +18,7 @@ import { businessFor } from '../../domain/setup/business-for.ts';
 import { storedTargets } from '../../domain/targets/stored-targets.ts';
 import { hasRealNames } from '../../domain/import/real-names.ts';
 import { isOnVmware, withoutMachines, vCentersIn } from './platform.ts';
-
-/** What a machine is. All else of its row says where and how it runs, which the option decides. */
-// prettier-ignore
-const OF_MACHINE = [
-  'guest', 'app', 'ramMB', 'dynamicMemory', 'load', 'usedMB', 'vcpus', 'changesMBPerHour', 'holdsData', 'edition', 'appEdition',
-  'assumed',
-] as const satisfies (keyof ScenarioVm)[];
+import { OF_MACHINE } from '../../domain/targets/company-change.ts';
 
 /** On other volumes, the disks have only their type and size. */
 const disksOn = (luns: readonly string[], vm: ScenarioVm): Pick<ScenarioVm, 'diskMB' | 'disks'> => {
@@ -188,6 +182,12 @@ const equipmentIn = ({ equipment = [], sites }: Scenario, today: Scenario): Scen
       },
   );
 
+/** No option changes these, so a later answer counts in all of them. */
+const isOfCompany = ({ topic }: ImportEvidence): boolean => topic === 'mirrored' || topic === 'several-sites';
+
+const evidenceIn = ({ evidence }: Scenario, today: Scenario): Scenario['evidence'] =>
+  evidence && [...evidence.filter((it) => !isOfCompany(it)), ...(today.evidence ?? []).filter(isOfCompany)];
+
 /** Returns the whole setup of an option. It has no options of its own. */
 export const setupOfOption = (whole: Scenario, option: Scenario): Scenario | NotApplicable => {
   const today = isOnVmware(option) ? whole : withoutMachines(whole, vCentersIn(whole));
@@ -207,6 +207,7 @@ export const setupOfOption = (whole: Scenario, option: Scenario): Scenario | Not
       ...(today.servers ?? []).filter(({ vm }) => vm !== null),
     ],
     equipment: equipmentIn(own, today),
+    evidence: evidenceIn(own, today),
   };
   const {
     name,
@@ -242,24 +243,4 @@ export const setupOfOption = (whole: Scenario, option: Scenario): Scenario | Not
   return read.ok
     ? read.scenario
     : { reason: `Today’s machines do not fit this option. ${read.problems[0].reason}` };
-};
-
-/** Names what an edit of an option has changed, although it belongs to today's setup. Null if there is nothing. */
-export const companyChangeIn = (before: Scenario, edited: Scenario): string | null => {
-  const machines = new Map(before.vms.map((vm) => [vm.name, vm]));
-  const sizeOf = (vm?: ScenarioVm) =>
-    vm && [vm.diskMB, vm.state, ...OF_MACHINE.map((key) => (key === 'assumed' ? 0 : vm[key]))];
-  const other = edited.vms.find((vm) => !same(sizeOf(vm), sizeOf(machines.get(vm.name))));
-  if (other ?? edited.vms.length < machines.size)
-    return other ? `The machine ${other.name}` : 'The list of machines';
-  const parts = {
-    name: 'The name of the company',
-    services: 'The services',
-    money: 'The figures of the company',
-    tests: 'The tests',
-  };
-  return (
-    Object.entries(parts).find(([key]) => !same(Reflect.get(before, key), Reflect.get(edited, key)))?.[1] ??
-    null
-  );
 };

@@ -128,6 +128,12 @@ export const BAD_HEADS: BadFile[] = [
     says: 'This field does not exist here. Remove it, or look up the correct name in the schema.',
   },
   {
+    given: 'an option that is named like a suggestion',
+    changes: [['options', [{ name: 'All targets', setup: {} }]]],
+    field: 'options[0].name',
+    says: 'Another option is named All targets. Choose another name.',
+  },
+  {
     given: 'a schema without end',
     changes: [['$schema', 'x'.repeat(201)]],
     field: '$schema',

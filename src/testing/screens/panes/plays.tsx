@@ -44,7 +44,7 @@ export const PLAYING_PANES: Record<string, Pane> = {
   cost: (_, __, files) => <Options {...AROUND} files={files} />,
   risks: (_, __, files) => <Risks {...AROUND} files={files} />,
   'risks-paper': () => <RisksInReport {...AROUND} />,
-  'decision-paper': (_, __, files) => <ProposalInReport files={files} {...AROUND} />,
+  proposal: (_, __, files) => <ProposalInReport files={files} {...AROUND} />,
   years: () => <YearsAhead play={playFewYears} />,
   timeline: () => <TimeStrip {...AROUND} isOpen undo={{ id: 'undo', label: 'Undo', run: nothing }} />,
   branches: () => <BranchesDialog {...AROUND} />,

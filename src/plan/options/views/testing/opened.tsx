@@ -50,6 +50,7 @@ export const openOptions = (
     open: vi.fn<OptionTools['open']>(async () => {}),
     build: vi.fn<OptionTools['build']>(async () => {}),
     edit: vi.fn<OptionTools['edit']>(),
+    onPlatform: async (...args: Parameters<OptionTools['onPlatform']>) => optionTasks.onPlatform(...args),
   };
   const averages: AveragesTools = {
     play: (job, watch) => planCost(job.saved.state, watch),

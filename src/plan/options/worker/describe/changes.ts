@@ -20,6 +20,7 @@ import { fixCandidateText } from '../../../risks/model/risk-text.ts';
 import { evidenceFixText } from '../../../risks/model/evidence-text.ts';
 import type { ScenarioHost, Scenario } from '../../../../simulation/domain/scenario.ts';
 import { sumOf } from '../../../../lib/format/numbers.ts';
+import { billRowsOf } from '../../../bill/model/entries.ts';
 
 type StoreWords = { phrase: string; short: string; reason: string };
 
@@ -70,7 +71,8 @@ const ofStoreSettings = (store: ScenarioStore, { today }: OptionContext): Option
   const { name, keepWeekly = 0, logs, runsMachines, everyHours = 24 } = store;
   const was = isStoreOf(today, store) ? storesOf(today).find((it) => it.name === name) : undefined;
   const settingsOf = (it: ScenarioStore) => [
-    it.site,
+    // A first further site gives the present one its name.
+    today.sites && it.site,
     keepDaysOf(it),
     it.keepMonthly ?? 0,
     it.restoreMBs ?? DEFAULT_STORE.restoreMBs,
@@ -202,6 +204,21 @@ const ofClusters = ({ setup, today, kept }: OptionContext): OptionChange[] => {
     : formed;
 };
 
+/** A design that is built anew has no fix that names its switches. */
+const ofSwitches = ({ bill, fixes, owned }: OptionContext): OptionChange[] => {
+  const count = sumOf(billRowsOf(bill), ({ label, quantity }) => (label === 'Switch' ? quantity : 0));
+  const isNamed = fixes.some(({ changes }) => changes.some(({ kind }) => kind === 'secondSwitch'));
+  return owned && count > 0 && !isNamed
+    ? [
+        {
+          title: `Add ${count > 1 ? `${count} switches` : 'a switch'}`,
+          reason: 'The hosts need them for their networks.',
+          parts: [],
+        },
+      ]
+    : [];
+};
+
 /** Setup can change more than the other changes tell. */
 export const otherEditsOf = ({ setup, kept, fixes }: OptionContext): OptionChange[] => {
   const wiring = ({ nics }: ScenarioHost) => nics.map(({ network }) => network);
@@ -222,6 +239,7 @@ export const optionChangesOf = (context: OptionContext, sketch: OptionSketch): O
           ...storesOf(context.setup).flatMap((it) => ofStoreSettings(it, context)),
           ...ofSpares(context),
           ...ofFixes(context),
+          ...ofSwitches(context),
           ...ofClusters(context),
         ];
   return [...added, ...ofNewStores(context, sketch), ...ofDomain(context), ...settings, ...retired];

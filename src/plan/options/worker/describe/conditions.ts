@@ -213,6 +213,10 @@ const CONDITIONS: Text[] = [
     'The drives of vSAN are certified for Hyper-V, and we have storage for the time of the move.',
   (it) =>
     it.moves && (it.kept.size > 0 || keepsArray(it)) && 'The hardware that we keep supports Windows Server.',
+  (it) =>
+    isAssumed(it, 'directory') &&
+    it.setup.servers?.some(({ name, vm }) => name === 'DC1' && vm === null) &&
+    'Our domain controller is a separate server, which the bills count. If it is a machine, say so in Setup.',
   linkText,
   stepsText,
   sitesText,

@@ -39,7 +39,7 @@ export const describedOption = (heading: Heading, setup: Scenario, biller: Bille
       : [...found, ...otherEditsOf(context)].map((it) => ({ ...it, reason: '' }));
   return {
     ...heading,
-    caption: heading.kind === 'today' ? todayCaptionOf(sketch) : captionOf(changes),
+    caption: setup === biller.today ? todayCaptionOf(sketch) : captionOf(changes),
     setup,
     isOnVmware: context.stays,
     bill: context.bill,

@@ -50,8 +50,14 @@ const confirmationOf = (kind: FactKind, [first]: readonly Assumption[]): OptionF
   const hasOthers = row.isYesOrNo ? all.length > plausible.length : row.plausible?.length !== 1;
   return {
     ...textsOf(kind),
-    ...(!row.isYesOrNo && { question: asks!(first) }),
-    options: [['unknown', 'Not known'], ...plausible.map((it, i) => [it, ['Yes', 'No'][i]] as const)],
+    ...(!row.isYesOrNo && { question: asks!(first), label: asks!(first) }),
+    options: [
+      ['unknown', 'Not known'],
+      // Beside a label such as "Sites", a bare Yes could mean either.
+      ...plausible.map(
+        (it) => (row.isYesOrNo && row.options?.find(([value]) => value === it)) || ([it, 'Yes'] as const),
+      ),
+    ],
     ...UNANSWERED,
     plausible,
     ...((hasOthers || row.ifWrong) && { ifWrong: IMPORT_AGAIN }),

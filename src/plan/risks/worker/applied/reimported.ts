@@ -15,6 +15,10 @@ import type { History } from '../../../../simulation/what-if/history.ts';
 import { revised } from '../fixes.ts';
 import { withRepairs } from '../setup.ts';
 import { replayerOf, type ChangedDatacenter } from './replay.ts';
+import { isAssumed } from '../../../../simulation/domain/setup/assumed.ts';
+import { parseScenario } from '../../../../simulation/scenario/parse.ts';
+import { toFile } from '../../../../simulation/scenario/to-file.ts';
+import type { ScenarioStore } from '../../../../simulation/domain/backup/stores.ts';
 
 /** An earlier answer gives way to one from the review, and to files that now show the fact. */
 const isSuperseded = (fix: Fix, { assumptions = [] }: Scenario): boolean =>
@@ -24,12 +28,42 @@ const isSuperseded = (fix: Fix, { assumptions = [] }: Scenario): boolean =>
       !answered && topic === fix.assumption.topic && cluster === fix.assumption.cluster,
   );
 
+/** No export tells what a machine is for, or which sites and separate servers there are. */
+const withEntriesOf = (before: Scenario, imported: Scenario): Scenario => {
+  const entered = new Map(before.vms.flatMap((vm) => (isAssumed(vm, 'app') ? [] : [[vm.name, vm] as const])));
+  const vms = imported.vms.map((vm) => {
+    const was = entered.get(vm.name);
+    return was
+      ? { ...vm, app: was.app, holdsData: was.holdsData, assumed: vm.assumed?.filter((it) => it !== 'app') }
+      : vm;
+  });
+  const { sites, siteLinks } = imported.sites ? imported : before;
+  const siteOf = new Map([...before.hosts, ...before.arrays].map(({ name, site }) => [name, site]));
+  const inSite = <Part extends { name: string; site?: string | undefined }>(part: Part): Part =>
+    imported.sites ? part : { ...part, site: siteOf.get(part.name) ?? before.hosts[0].site };
+  const servers = before.servers?.filter(({ vm }) => vm === null || vms.some(({ name }) => name === vm));
+  const [hosts, arrays] = [imported.hosts.map(inSite), imported.arrays.map(inSite)];
+  const read = parseScenario(
+    toFile({ ...imported, vms, hosts, arrays, sites, siteLinks, ...(servers?.length && { servers }) }),
+  );
+  return read.ok ? read.scenario : imported;
+};
+
+/** A store stays in its site, if that still exists. */
+const inSitesOf = (moved: ScenarioStore[], before: Scenario, { sites = [] }: Scenario): ScenarioStore[] =>
+  moved.map((store) => {
+    const site = before.backupStores?.find(({ name }) => name === store.name)?.site;
+    return sites.some(({ name }) => name === site) ? { ...store, outside: undefined, site } : store;
+  });
+
 /** Setup and an applied fix move services, figures, targets, stores and the runbook from the actions into the file. */
 const withCompanyOf = (before: Scenario, imported: Scenario): Scenario => {
   const { services, money } = businessFor({ ...imported, equipment: before.equipment ?? [] }, before);
+  const stores = storesFor(imported, before);
   return {
     ...imported,
-    ...storesFor(imported, before),
+    ...stores,
+    ...(stores.backupStores && { backupStores: inSitesOf(stores.backupStores, before, imported) }),
     ...storedTargets(before),
     options: before.options,
     ...(before.runbook && { runbook: before.runbook }),
@@ -38,12 +72,16 @@ const withCompanyOf = (before: Scenario, imported: Scenario): Scenario => {
   };
 };
 
-const EDITS_LEFT_OUT = 'Your own changes to hosts, storage and machines, which now follow the files.';
+const EDITS_LEFT_OUT =
+  'Any sizes and settings that you gave hosts, storage and machines. They now follow the files.';
 
 export const withChanges = (imported: Scenario, before: Scenario) => {
   const { applied = [], ownedHardware } = before;
-  const leftOut = applied.some(({ edited }) => edited) ? [EDITS_LEFT_OUT] : [];
-  let scenario = withCompanyOf(before, imported);
+  const isEdited = applied.some(({ edited }) => edited);
+  const leftOut = isEdited ? [EDITS_LEFT_OUT] : [];
+  let scenario = withCompanyOf(before, isEdited ? withEntriesOf(before, imported) : imported);
+  // What was entered must also outlast the next import.
+  if (isEdited) scenario.applied = [{ repairs: false, changes: [], edited: true }];
   for (const earlier of applied.filter(({ edited }) => !edited)) {
     const change: AppliedChange = {
       ...earlier,

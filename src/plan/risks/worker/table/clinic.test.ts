@@ -77,7 +77,7 @@ describe('given the clinic', () => {
         ['provider', true, ['site']],
         ['runMachines', false, ['array']],
         ['spares', true, ['host']],
-        ['replicaSite', true, ['storage']],
+        ['standbyHost', true, ['storage']],
       ],
     );
   });

@@ -19,6 +19,7 @@ import { candidatesFor } from '../candidates.ts';
 import type { Biller } from '../../../bill/worker/biller.ts';
 import { priceBetween } from './offers.ts';
 import { notPricedIn } from '../../../../simulation/domain/business-figures/not-priced.ts';
+import { same } from '../../../../lib/same.ts';
 
 const candidateOf = (...changes: Change[]): FixCandidate => ({ repairs: false, changes });
 
@@ -69,7 +70,14 @@ export class HardwareFixes {
     if (strike.failure === 'patching')
       for (const { size, changes } of candidatesFor(world, one, reasons, analysis?.imported ?? {}))
         if (size === 1) yield candidateOf(...changes);
-    if (reasons.length > 0) yield* this.#remedyFor(one, column);
+    for (const remedy of reasons.length > 0 ? this.#remedyFor(one, column) : []) {
+      // No everyday failure needs a second site.
+      const changes = remedy.changes.map((it): Change =>
+        it.kind === 'replicaSite' ? { kind: 'standbyHost' } : it,
+      );
+      if (!same(changes, remedy.changes)) yield { ...remedy, changes };
+      yield remedy;
+    }
   }
 
   setupWith(candidate: FixCandidate): Scenario | null {

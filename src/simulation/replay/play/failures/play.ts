@@ -154,7 +154,8 @@ const resultsOf = (
   outcome: DisasterOutcome,
   waits: Waits['waits'],
 ): ServiceResult[] => {
-  const [{ world, rows, needed }, { machines, services, breakIn }] = [setting, outcome];
+  const [{ world, rows, needed, guessed }, { machines, services, breakIn }] = [setting, outcome];
+  const invented = physicalControllersIn(world).flatMap(({ id, name }) => (guessed.has(id) ? name : []));
   const impacts = new Map(services.map((it) => [it.name, it]));
   const overloadOf = overloadsAfter(setting, strike, outcome);
   const byLoss = Map.groupBy(machines, ({ worstLostWorkMs }) => worstLostWorkMs);
@@ -175,6 +176,8 @@ const resultsOf = (
       lastMachine,
       ...(needsDirectory && { needsDirectory }),
       ...(losing.length > 0 && { losing }),
+      // Only a server that nobody has entered keeps it down that long.
+      ...(needsDirectory && invented.includes(lastMachine!) && { unknown: 'role' as const }),
       ...(unknown && { unknown }),
       ...(waitsFor !== 'hardware' && overloadOf(name)),
       ...(breakIn &&

@@ -15,7 +15,7 @@ import {
 import { expectPaper, readyReport } from '../report.ts';
 import { Stage } from '../stage.ts';
 
-test('given the wholesaler, when its smallest fix is entered, then ransomware has the way back that it promised', async ({
+test('given the wholesaler, when its smallest fix is built, then ransomware has the way back that it promised', async ({
   page,
 }) => {
   const lab = await Lab.open(page);
@@ -48,12 +48,14 @@ test('given the wholesaler, when its smallest fix is entered, then ransomware ha
     await backToRisks(page);
   });
 
-  await test.step('the fix shows its cell, and gives it once it is saved', async () => {
+  await test.step('the fix shows its cell, and gives it once it is built', async () => {
     await chooseFailure(page, 'Ransomware');
     const promised = await riskCard(page).locator('.risks-change > :last-child').textContent();
-    await riskCard(page).getByRole('button', { name: 'Enter it in Setup…' }).click();
-    await page.getByRole('button', { name: 'Save setup' }).click();
-    await page.getByRole('dialog').waitFor({ state: 'hidden' });
+    await riskCard(page).getByRole('button', { name: 'Open as an option' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'We built this' }).click();
+    await page.getByRole('columnheader', { name: /^Earlier setup/ }).waitFor();
+    await lab.show('Risks');
+    await chooseFailure(page, 'Ransomware');
     await expect(riskTable(page).locator('td[data-chosen]', { hasText: promised! }).first()).toBeVisible();
     await expect(afterAttack).toHaveAttribute('title', /in real recoveries$/);
     expect(await lab.read('/datacenter/setup')).toMatchObject({

@@ -104,7 +104,7 @@ test('given a board, then the talk comes first, has few words, and prints on one
   await expect(stories.locator('.sketch')).toHaveCount(LEADING_STORIES.length);
   await stage.press('.');
   await expect(stage.sentence).toHaveText('An example: 200 people work with one server.');
-  for (let beat = 1; beat < 6; beat += 1) {
+  for (let beat = 1; beat < 9; beat += 1) {
     await settled(page);
     const words = (await stage.screen.innerText()).split(/\s+/).filter((word) => /\p{L}{2}/u.test(word));
     expect.soft(words.length, `beat ${beat}: ${words.join(' ')}`).toBeLessThanOrEqual(40);
@@ -170,7 +170,8 @@ test('given targets, when Options presents its proposal, then the talk prints as
 
   await present.click();
   await expect(stage.sentence).toHaveText(/^Today, we run 4\smachines on 2\shosts/);
-  for (let beat = 1; beat < 9; beat += 1) {
+  const beats = await stage.screen.getByRole('navigation', { name: 'Beats' }).getByRole('button').count();
+  for (let beat = 1; beat < beats; beat += 1) {
     await stage.skip();
     await settled(page);
     expect.soft(await stage.faults(), `beat ${beat + 1}`).toEqual([]);
@@ -182,7 +183,7 @@ test('given targets, when Options presents its proposal, then the talk prints as
     await stage.choose('Print with notes');
     await expect(page.locator('body')).toHaveAttribute('data-printed');
     const pdf = (await page.pdf({ preferCSSPageSize: true })).toString('latin1');
-    expect(pdf.match(/\/Type\s*\/Page\b/g)).toHaveLength(6);
+    expect(pdf.match(/\/Type\s*\/Page\b/g)).toHaveLength(beats);
     expect(pdf).toMatch(/MediaBox \[0 0 960 540\]/);
   });
 

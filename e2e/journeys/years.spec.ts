@@ -1,7 +1,7 @@
 /** From the page Options to a thousand years, in real workers. */
 import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
-import { openFold } from '../plan.ts';
+import { chooseMore, openFold } from '../plan.ts';
 import { poolWorkers } from '../pool.ts';
 
 test('given the page Options, when years are simulated and canceled, then the figures so far stay until the datacenter changes', async ({
@@ -48,8 +48,8 @@ test('given the page Options, when years are simulated and canceled, then the fi
     await page.goBack();
     await openFold(page, 'Averages');
     await expect(years).toContainText('the average service is');
-    await openFold(page, 'Conditions');
-    await page.getByRole('textbox', { name: 'Employees' }).fill('400');
+    await chooseMore(page, 'Change all figures…');
+    await page.getByRole('dialog').getByRole('textbox', { name: 'Employees', exact: true }).fill('400');
     await page.keyboard.press('Enter');
     await openFold(page, 'Averages');
     await expect(years.getByRole('status')).toHaveText('The datacenter has changed since the last run.');

@@ -7,7 +7,6 @@ import { endsInTerm, supportEndOf } from '../../../simulation/domain/versions/su
 import { basisIn, figuresIn, versionIn } from '../../../simulation/engine/business/figures/figures.ts';
 import { openDesign } from '../../../simulation/engine/business/figures/open-design.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
-import { sumOf } from '../../../lib/format/numbers.ts';
 import { machinesIn, machinesOffOnPurpose, disksMB, plannedIn, spaceMB } from './machines.ts';
 import { assumes, isProposed, writtenOffIn } from './invented.ts';
 import type { TypedPrice } from '../../../simulation/domain/targets/proposal.ts';
@@ -51,9 +50,8 @@ const spaceIn = (world: World, imported: Findings | undefined): number =>
   spaceMB(machinesIn(world, imported).flat());
 
 /**
- * Returns the design to price. Several arrays that an import assumed, one per storage address, are priced as one. If
- * all machines are on local disks, there is no array, and a fix that needs shared storage must buy one. An array that
- * an import has to buy is sized for the machines.
+ * Returns the design to price. If all machines are on local disks, there is no array, and a fix that needs shared
+ * storage must buy one. An array that an import has to buy is sized for the machines.
  */
 export const ownDesign = (world: World, imported: Findings | undefined, owned?: Design): Design => {
   const [design, local] = [openDesign(world), onLocalDisks(imported)];
@@ -77,11 +75,7 @@ export const ownDesign = (world: World, imported: Findings | undefined, owned?: 
   }
   if (imported && made.length > 0 && (isProposed(imported) || (owned && devicesOf(owned).length === 0)))
     return { ...design, arrays: [{ ...made[0], capacityMB: spaceIn(world, imported) }, ...others] };
-  if (made.length < 2 || !assumes(imported, 'array', 'nfs', 'smb')) return design;
-  return {
-    ...design,
-    arrays: [{ ...made[0], capacityMB: sumOf(made, ({ capacityMB }) => capacityMB) }, ...others],
-  };
+  return design;
 };
 
 /** A host without a known product has the simulated version, unless it runs another platform. */

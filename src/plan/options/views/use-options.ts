@@ -12,6 +12,7 @@ import { useClient } from '../../../console/api-hooks/client.tsx';
 import { fetchJob } from '../../risks/views/fetch-job.ts';
 import { useEntries } from '../../bill/views/use-entries.ts';
 import type { ProposalEntries } from '../../../simulation/domain/targets/proposal.ts';
+import { useDatacenter } from '../../../console/store/hooks.tsx';
 
 export type AnsweringTools = { findQuestions: FindQuestions; giveAnswers: GiveAnswers };
 
@@ -45,6 +46,8 @@ const keysOf = (setup: Scenario) => {
 
 const useInquiry = (find: FindQuestions, key: string | undefined, now: OptionComparison | null) => {
   const { apiFetch, view } = useClient();
+  // An answer that confirms an assumption can leave the setup as it is, but opens it anew.
+  const opened = useDatacenter(({ datacenter }) => datacenter?.run);
   const work: RunRequest<Asking>['work'] = async ({ onProgress, ...watch }) => {
     const job = await fetchJob({ apiFetch, view });
     return {
@@ -53,7 +56,7 @@ const useInquiry = (find: FindQuestions, key: string | undefined, now: OptionCom
     };
   };
   const isWanted = key !== undefined && now?.isImported === true && bestIn(now) !== null;
-  const run = useSharedRun(INQUIRY, isWanted ? { key, work } : undefined);
+  const run = useSharedRun(INQUIRY, isWanted ? { key: `${opened} ${key}`, work } : undefined);
   return {
     ...run,
     inquiry: run.value?.inquiry ?? undefined,

@@ -13,7 +13,9 @@ export function Outcome({ cell, showsLoss = cell.misses.lostWork, marksMet }: Pr
     <span className="risk-outcome" data-verdict={verdict}>
       {isMiss(cell) && <Icon name="warning" title="Missed" />}
       {marksMet && verdict === 'met' && <Icon name="check" title="Met" />}
-      <b data-over={misses.downtime || downtimeMs === null || undefined}>{time}</b>{' '}
+      <b data-over={misses.downtime || (downtimeMs === null && verdict !== 'unknown') || undefined}>
+        {time}
+      </b>{' '}
       {verdict !== 'noCopy' && (showsLoss || overload) && (
         <small data-over={misses.lostWork || misses.load || undefined}>{loss}</small>
       )}

@@ -16,6 +16,8 @@ test('given a company and its list of machines, when they are entered by keyboar
 
   await test.step('the company, its sites and its hosts are typed over', async () => {
     await typeKeys(page, 'Food wholesaler\t180\tMon-Sat 5-22\tEUR\t');
+    await setup.getByLabel(/^One US dollar/).click();
+    await typeKeys(page, '0.9\t');
     await next();
     await typeKeys(page, 'Server room\nWarehouse\n\tHV1\nHV2\nHV3\nOLD\t\t\t128\t\t960\n');
     await expect(setupCell(setup, 'Storage', 'OLD-DISKS', 3)).toHaveText('960');

@@ -17,6 +17,8 @@ tour('setup: a company', async ({ page, lab, look }) => {
   };
   const next = () => setup.getByRole('button', { name: /^Next/ }).click();
   await typeKeys(page, 'Food wholesaler\t180\tMon-Sat 5-22\tEUR\t');
+  await setup.getByLabel(/^One US dollar/).click();
+  await typeKeys(page, '0.9\t');
   await show('company');
   await next();
   await typeKeys(page, 'Server room\nWarehouse\n\tHV1\nHV2\nHV3\nOLD\t\t\t128\t\t960\t');

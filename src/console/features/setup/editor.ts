@@ -21,6 +21,8 @@ export type EditorState = {
   draft: Draft;
   /** The text in a field that has not been entered yet. */
   typing: TypedCell | null;
+  /** The setup before the edit. */
+  first: Scenario;
   /** Set while the text of the file is shown in place of the tables. */
   file: TypedFile | null;
   past: readonly Step[];
@@ -51,6 +53,7 @@ export type SetupStart = {
 
 export const createEditor = (scenario: Scenario, { section = 'company', row }: SetupStart): Editor => {
   const editor = createStore<EditorState>(() => ({
+    first: scenario,
     draft: { scenario, refused: [] },
     typing: null,
     file: null,

@@ -25,8 +25,9 @@ export type Saving = {
 /** Saves the draft, or goes to the first cell that is in the way. */
 const save = (editor: Editor, saving: Saving): void => {
   if (!closeFile(editor)) return;
-  const { scenario, refused } = editor.getState().draft;
-  const { valid, cells } = check(scenario, TABLES);
+  const { first: before, draft } = editor.getState();
+  const { scenario, refused } = draft;
+  const { valid, cells } = check(scenario, TABLES, before);
   if (valid && refused.length === 0) return saving.start(valid);
   const first = refused.at(0) ?? cells.at(0);
   if (first) goToCell(editor, first);

@@ -1,4 +1,4 @@
-import { cleanup, fireEvent, screen, within } from '@testing-library/react';
+import { act, cleanup, fireEvent, screen, within } from '@testing-library/react';
 import { afterEach, describe, expect, it, vi, type Mock } from 'vitest';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import { startWhatIf } from '../../../simulation/what-if/client.ts';
@@ -120,6 +120,20 @@ describe('a sheet', () => {
     expect(screen.getByRole('alert').textContent).toContain('“plenty” is not a number.');
     press('Escape');
     expect(saved()!.vms[0].ramMB).toBe(START.vms[0].ramMB);
+  });
+
+  it('given another currency, when Save is pressed, then it asks for the rate', () => {
+    const { saved } = opened({ section: 'company' });
+    act(() => screen.getByRole('combobox', { name: 'Currency' }).focus());
+    type('€');
+    press('Enter');
+    expect([saved(), screen.getByRole('alert').textContent]).toEqual([
+      undefined,
+      expect.stringContaining('US dollars'),
+    ]);
+    type('0.9');
+    press('Enter');
+    expect(saved()!.money).toMatchObject({ currency: '€', exchangeRate: 0.9 });
   });
 
   it('given a service, when it is moved down, then it is recovered later', () => {

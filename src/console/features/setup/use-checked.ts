@@ -6,7 +6,7 @@ import { TABLES } from './tables/sections.ts';
 
 export const useChecked = (first: Scenario, scenario: Scenario) => {
   const settled = useDeferredValue(scenario);
-  const checked = useMemo(() => check(settled, TABLES), [settled]);
+  const checked = useMemo(() => check(settled, TABLES, first), [settled, first]);
   const [lastValid, setLastValid] = useState(checked.valid ?? first);
   if (checked.valid && checked.valid !== lastValid) setLastValid(checked.valid);
   return {

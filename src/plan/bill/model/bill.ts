@@ -10,8 +10,8 @@ export type BillItem = {
   unitPrice: number;
   /** Our unit price, if the user has typed another. */
   estimate?: number | undefined;
-  /** Of support: the quantity at our estimates, if typed prices have changed it. */
-  estimatedQuantity?: number | undefined;
+  /** Of support: its quantity at our estimates, and the hardware that this is the price of, bought or owned. */
+  covers?: { quantity: number; hardware: Pick<BillItem, 'label' | 'quantity' | 'unitPrice'>[] };
   /** The figure that is the unit price, and so has its source. */
   figure?: FigureName;
   /** The hosts, arrays and stores that it buys or enlarges. */

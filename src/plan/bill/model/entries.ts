@@ -18,38 +18,27 @@ import { sumOf } from '../../../lib/format/numbers.ts';
 
 const isOwn = ({ key }: BillLine): boolean => key === 'own' || key === 'ownYearly';
 
-/** A line that has other typed prices gets its estimates back first. */
-const atTypedPrices = (line: BillLine, typed: readonly TypedPrice[] = []): BillLine => {
+/** A line that has other typed prices gets its estimates back first. Support follows the typed prices of its hardware. */
+export const withTypedPrices = (line: BillLine, typed: readonly TypedPrice[] = []): BillLine => {
+  const typedFor = (label: string) => typed.find((one) => one.item === label)?.unitPrice;
   const items = line.items.map(({ estimate, ...it }): BillItem => {
-    const [unitPrice, ours] = [
-      typed.find((one) => one.item === it.label)?.unitPrice,
-      estimate ?? it.unitPrice,
-    ];
-    return unitPrice === undefined ? { ...it, unitPrice: ours } : { ...it, unitPrice, estimate: ours };
+    const [unitPrice, ours] = [typedFor(it.label), estimate ?? it.unitPrice];
+    const more = sumOf(
+      it.covers?.hardware ?? [],
+      (part) => part.quantity * ((typedFor(part.label) ?? part.unitPrice) - part.unitPrice),
+    );
+    const quantity =
+      more === 0
+        ? (it.covers?.quantity ?? it.quantity)
+        : Math.max(1, Math.round(1_000 * it.covers!.quantity + more)) / 1_000;
+    return {
+      ...it,
+      quantity,
+      unitPrice: unitPrice ?? ours,
+      ...(unitPrice !== undefined && { estimate: ours }),
+    };
   });
   return lineOf(line.key, items, line.label);
-};
-
-const SUPPORTED = new Set<LineKey>(['hosts', 'storage', 'network']);
-
-/** Support is paid on the price of the hardware, so it follows the typed prices. */
-export const withTypedPrices = (lines: readonly BillLine[], typed?: readonly TypedPrice[]): BillLine[] => {
-  const priced = lines.map((line) => atTypedPrices(line, typed));
-  const hardware = priced.flatMap(({ key, items }) => (SUPPORTED.has(key) ? items : []));
-  const more = sumOf(hardware, (it) =>
-    it.isWork ? 0 : it.quantity * (it.unitPrice - (it.estimate ?? it.unitPrice)),
-  );
-  return priced.map((line) => {
-    if (line.key !== 'support' || line.items.length === 0) return line;
-    const { estimatedQuantity, ...first } = line.items[0];
-    const ours = estimatedQuantity ?? first.quantity;
-    const quantity = more === 0 ? ours : Math.max(1, Math.round(1_000 * ours + more)) / 1_000;
-    return lineOf(
-      line.key,
-      line.items.with(0, { ...first, quantity, ...(more !== 0 && { estimatedQuantity: ours }) }),
-      line.label,
-    );
-  });
 };
 
 /** A line of Today is part of the upkeep, which every option has too. */
@@ -69,10 +58,7 @@ export const withEntries = (
         : [],
     );
   return withLines(bill, [
-    ...withTypedPrices(
-      bill.lines.filter((line) => !isOwn(line)),
-      unitPrices,
-    ),
+    ...bill.lines.flatMap((line) => (isOwn(line) ? [] : withTypedPrices(line, unitPrices))),
     lineOf('own', itemsOf(false)),
     lineOf('ownYearly', itemsOf(true)),
   ]);

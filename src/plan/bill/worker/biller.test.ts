@@ -185,6 +185,7 @@ it('given a typed price of a host, then its support follows, on the page as in t
   const typed = withEntries(ours, 'Offer', proposal);
   expect([ours.now - typed.now, ours.perYear - typed.perYear]).toEqual([2_000 * quantity, 200 * quantity]);
   const inWorker = boughtNew({ ...setup, proposal });
+  expect(billIn({ ...setup, proposal, alreadyOwned: true }).perYear).toBe(typed.perYear);
   expect(
     [inWorker, withEntries(inWorker, 'Offer', proposal), withEntries(inWorker, 'Offer')].map(
       ({ total }) => total,

@@ -105,10 +105,18 @@ export const listPriceShareIn = ({ pricing: { money }, listPrice }: Baseline): n
 
 /** Gives lines the vendor's discount, and then the prices that the user has typed. */
 export const atOwnPrices = (lines: readonly BillLine[], baseline: Baseline): BillLine[] =>
-  withTypedPrices(
-    lines.map((line) => atShare(line, listPriceShareIn(baseline))),
-    baseline.unitPrices,
-  );
+  lines.map((line) => withTypedPrices(atShare(line, listPriceShareIn(baseline)), baseline.unitPrices));
+
+/** Notes the hardware on which support is paid, so that a price that is typed for it also counts once it is owned. */
+const withCover = (line: BillLine, billed: BilledDesign, baseline: Baseline): BillLine => {
+  if (line.key !== 'support' || line.items.length === 0) return line;
+  const asNew = billInputOf(billed, nothingBut(billed.design, 0), baseline);
+  const hardware = [hostsLine, storageLine, networkLine]
+    .flatMap((lineFor) => atShare(lineFor(asNew), listPriceShareIn(baseline)).items)
+    .flatMap(({ label, quantity, unitPrice, isWork }) => (isWork ? [] : { label, quantity, unitPrice }));
+  const [first] = line.items;
+  return { ...line, items: line.items.with(0, { ...first, covers: { quantity: first.quantity, hardware } }) };
+};
 
 /** Without `owned`, everything is bought. */
 export const designBillOf = (billed: BilledDesign, owned: Design | undefined, baseline: Baseline): Bill => {
@@ -123,7 +131,9 @@ export const designBillOf = (billed: BilledDesign, owned: Design | undefined, ba
     setupLine(input),
     retiringLine(input),
     // The support of hardware follows the price that was paid for it.
-    ...upkeepLines(design, input, listPriceShareIn(baseline)),
+    ...upkeepLines(design, input, listPriceShareIn(baseline)).map((line) =>
+      withCover(line, billed, baseline),
+    ),
     ...(stays ? [subscriptionLine(design, input.isRebuilt, baseline)] : []),
   ];
   return billOf(atOwnPrices(lines, baseline), input.money.termYears);

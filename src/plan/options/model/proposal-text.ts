@@ -90,6 +90,12 @@ export const remainingRisksOf = ({ results, services }: PlanOption): { isMissed:
     return isMiss(cell) || isAccepted ? { isMissed: isMiss(cell), text: `${capitalizeFirst(text)}.` } : [];
   });
 
+/** Only two suggestions are built to the same goal. */
+export const rivalLabelOf = (option: PlanOption, rival: PlanOption): string =>
+  [option, rival].every(({ key }) => key === 'all' || key === 'stay')
+    ? `Same on ${rival.isOnVmware ? 'VMware' : 'Hyper-V'}`
+    : rival.name;
+
 /** The prices beside that of the proposal. */
 export const pricesBeside = (
   option: PlanOption,
@@ -106,9 +112,7 @@ export const pricesBeside = (
       total: option.bill.total,
       isProposed: true,
     },
-    ...(rival && rival !== today
-      ? [{ label: rival.isOnVmware ? 'Same on VMware' : 'Same on Hyper-V', total: rival.bill.total }]
-      : []),
+    ...(rival && rival !== today ? [{ label: rivalLabelOf(option, rival), total: rival.bill.total }] : []),
   ];
 };
 

@@ -110,7 +110,7 @@ const platformText = (best: PlanOption, comparison: OptionComparison): string | 
   const gap = `${amountText(Math.abs(more), comparison.currency)} ${more < 0 ? 'less' : 'more'}`;
   return best.isOnVmware
     ? `That stays on VMware. Moving to Hyper-V costs ${gap}.`
-    : `That includes the move to Hyper-V. The same protection on VMware costs ${gap}.`;
+    : `That includes the move to Hyper-V. ${best.key === 'all' ? 'The same protection on VMware' : `“${rival.name}”`} costs ${gap}.`;
 };
 
 const againstTodayText = (

@@ -11,6 +11,7 @@ import { checked } from '../../../testing/datacenters/own-company.ts';
 import { toFile } from '../../../simulation/scenario/to-file.ts';
 import { setupOfOption } from '../../../simulation/replay/setup/option.ts';
 import { bestIn } from '../model/comparison.ts';
+import { withOption } from '../../../simulation/domain/targets/options.ts';
 
 const importOf = async (machines: number, answers: Answers = WIRING): Promise<Scenario> =>
   (await designOf([machineRows(machines, 2), hostRows(2)].map(sheetOf), answers)).scenario;
@@ -89,4 +90,22 @@ it('given new hosts that are built, then the earlier setup has the price that To
   const before = optionsOf(setup, {}, true);
   const { options } = optionsOf(builtSetupOf(setup, bestIn(before)!, 'Before'), {}, true);
   expect(options.find(({ kind }) => kind === 'former')!.bill.total).toBe(before.options[0].bill.total);
+});
+
+it('given an option with replicas and a cloud backup, when a machine is added, then its conditions name that machine and our rate', async () => {
+  const [before, after] = [
+    withPreset(await importOf(4), 'critical'),
+    withPreset(await importOf(5), 'critical'),
+  ];
+  const { setup } = bestIn(optionsOf(before, {}, true))!;
+  const offer = { ...setup, backupStores: [{ name: 'Vault', outside: true }] };
+  const { conditions } = optionsOf(withOption(after, { name: 'Offer', setup: offer }), {}, true).options.find(
+    ({ kind }) => kind === 'own',
+  )!;
+  expect(conditions).toEqual(
+    expect.arrayContaining([
+      'srv4 can do without a replica.',
+      expect.stringMatching(/restore 67\sGB an hour/),
+    ]),
+  );
 });

@@ -9,7 +9,7 @@ import type { Biller } from '../../bill/worker/biller.ts';
 import { billOf } from '../../bill/model/bill.ts';
 
 /** A replica host outside the domain is not among them: its points are all younger than a break-in. */
-const PURCHASES = ['rotatedDisks', 'secondNas', 'immutableServer', 'cloud', 'provider'] as const;
+export const PURCHASES = ['rotatedDisks', 'secondNas', 'immutableServer', 'cloud', 'provider'] as const;
 
 /** Added only where they help. The settings are free, and spares cost the same in every design. */
 export const EXTRAS = ['keepLonger', 'frequentTapes', 'logs', 'runMachines', 'spares'] as const;

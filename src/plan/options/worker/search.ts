@@ -3,7 +3,7 @@
  * it returns has been played in full.
  */
 import type { HardwareDesign } from './hardware-design.ts';
-import { type ProtectionSet, EXTRAS } from './protection.ts';
+import { type ProtectionSet, EXTRAS, PURCHASES } from './protection.ts';
 import { type FailureKind, isEveryday } from '../../../simulation/domain/failures/strike.ts';
 import { type Shortfall, type Goal, shortfallIn, smallerFirst, easedFor } from './goals.ts';
 import { mainSiteOf } from '../../../simulation/what-if/changes/backups.ts';
@@ -57,6 +57,9 @@ class Search {
   readonly #troubles = new Map<string | HardwareDesign, Troubles>();
   readonly #kinds = new Map<HardwareDesign, string>();
 
+  #isAllInDomain = true;
+  #isHopeless = false;
+
   constructor(goal: Goal, cache: PlayCache) {
     [this.#goal, this.#cache] = [goal, cache];
   }
@@ -101,6 +104,19 @@ class Search {
     return true;
   }
 
+  /** The work that ransomware costs depends on the backups alone. If no purchase saves it here, none does on other hosts. */
+  *#isBeyondBackups(design: HardwareDesign, first: Shortfall): Work<boolean> {
+    const losingIn = (found: Shortfall | null) =>
+      new Set(found?.cells.flatMap(({ misses, service }) => (misses.lostWork ? service : [])));
+    let losing = losingIn(first.failure === 'ransomware' && this.#isAllInDomain ? first : null);
+    for (const kind of PURCHASES.filter((it) => failuresChangedBy(it).includes('ransomware')).toReversed())
+      if (losing.size > 0)
+        losing = losing.intersection(
+          losingIn(yield* this.#shortfallOf(design.protectedBy([kind, ...EXTRAS]), 'ransomware')),
+        );
+    return losing.size > 0;
+  }
+
   *#extraFor(
     design: HardwareDesign,
     kinds: readonly ProtectionKind[],
@@ -131,6 +147,8 @@ class Search {
       if (!isOfHardware && !troubles.shortfalls.has(found.failure)) {
         if (troubles.shortfalls.size === 0) troubles.design = design;
         troubles.shortfalls.set(found.failure, found);
+        this.#isHopeless = yield* this.#isBeyondBackups(design, found);
+        if (this.#isHopeless) break;
         continue;
       }
       const extra = yield* this.#extraFor(design, kinds, found);
@@ -153,7 +171,10 @@ class Search {
       some.filter(isAllowed).map((design): Contender => ({ design, misses: 0 }));
     const priceOf = ({ design, sets }: Contender) => design.price + (sets?.[0].price ?? 0);
     let open = contendersOf(designs);
-    while (open.length > 0) {
+    this.#isAllInDomain = designs.every(({ setup }) =>
+      setup.hosts.every(({ inDomain }) => inDomain !== false),
+    );
+    while (open.length > 0 && !this.#isHopeless) {
       const next = open.reduce((a, b) => (priceOf(b) < priceOf(a) ? b : a));
       if (next.sets) {
         const setup = yield* this.#attempt(next, next.sets.shift()!);

@@ -29,7 +29,7 @@ import {
 } from '../../../plan/options/model/comparison.ts';
 import { amountText } from '../../../simulation/domain/business-figures/amount-text.ts';
 import { failuresBoard, optionsBoard, decisionBoard } from './boards.ts';
-import { reasonsText, claimText } from '../../../plan/options/model/proposal-text.ts';
+import { reasonsText, claimText, rivalLabelOf } from '../../../plan/options/model/proposal-text.ts';
 import { NOT_COUNTED } from '../../../plan/bill/model/bill.ts';
 import type { DecisionToPresent } from '../../../plan/options/model/to-present.ts';
 import { STORY_FORMAT } from '../../../simulation/scenario/file-kind.ts';
@@ -115,7 +115,7 @@ const optionsSentence = (option: PlanOption, comparison: OptionComparison): stri
   const rival = rivalPlatformOf(option, comparison);
   const more = rival ? rival.bill.total - option.bill.total : 0;
   if (rival && more > 0)
-    return `The same on ${rival.isOnVmware ? 'VMware' : 'Hyper-V'} costs ${amountText(more, comparison.currency)} more.`;
+    return `The ${rivalLabelOf(option, rival) === rival.name ? 'option' : 'same'} on ${rival.isOnVmware ? 'VMware' : 'Hyper-V'} costs ${amountText(more, comparison.currency)} more.`;
   return option === comparison.recommended ? 'Every cheaper option falls short.' : 'These are the options.';
 };
 

@@ -342,9 +342,9 @@ export const CHANGES = {
   frequentTapes: {
     of: null,
     ends: ['lostWork'],
-    label: 'Two tapes a day',
-    phrase: 'two backups to tape a day',
-    summary: 'In 2008, each nightly offline store also gets a backup at noon.',
+    label: 'Two backups a day',
+    phrase: 'two backups a day',
+    summary: 'Each nightly store that ransomware cannot reach also gets a backup at noon.',
   },
   logs: {
     of: null,

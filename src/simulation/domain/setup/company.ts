@@ -26,6 +26,8 @@ export const withCompany = (scenario: Scenario, change: Partial<CompanyRow>): Sc
     ...(people !== undefined && { employees: people }),
     ...(workingHours && { workingHours }),
     ...(currency !== undefined && { currency }),
+    // The rate of another currency would be wrong.
+    ...(currency !== undefined && currency !== companyOf(scenario).currency && { exchangeRate: undefined }),
   };
   const factor = people && money.headCounts ? people / (companyOf(scenario).people || people) : 1;
   const services = scenario.services?.map((it) =>

@@ -19,6 +19,8 @@ import { storedTargets } from '../../domain/targets/stored-targets.ts';
 import { hasRealNames } from '../../domain/import/real-names.ts';
 import { isOnVmware, withoutMachines, vCentersIn } from './platform.ts';
 import { OF_MACHINE } from '../../domain/targets/company-change.ts';
+import { storeKindOf, isStoreOf } from '../../domain/backup/store-kinds.ts';
+import { CLOUD_STORE } from '../../domain/backup/stores.ts';
 
 /** On other volumes, the disks have only their type and size. */
 const disksOn = (luns: readonly string[], vm: ScenarioVm): Pick<ScenarioVm, 'diskMB' | 'disks'> => {
@@ -182,6 +184,14 @@ const equipmentIn = ({ equipment = [], sites }: Scenario, today: Scenario): Scen
       },
   );
 
+/** A new cloud backup uses the same line as that of a suggestion, unless its rate is entered. */
+const storesIn = ({ backupStores }: Scenario, today: Scenario): Scenario['backupStores'] =>
+  backupStores?.map((it) =>
+    storeKindOf(it) === 'cloud' && !isStoreOf(today, it)
+      ? { ...it, restoreMBs: it.restoreMBs ?? CLOUD_STORE.restoreMBs }
+      : it,
+  );
+
 /** No option changes these, so a later answer counts in all of them. */
 const isOfCompany = ({ topic }: ImportEvidence): boolean => topic === 'mirrored' || topic === 'several-sites';
 
@@ -208,6 +218,7 @@ export const setupOfOption = (whole: Scenario, option: Scenario): Scenario | Not
     ],
     equipment: equipmentIn(own, today),
     evidence: evidenceIn(own, today),
+    backupStores: storesIn(own, today),
   };
   const {
     name,

@@ -52,13 +52,16 @@ const SETTINGS = {
     return names && `keeping ${keepWeekly} weekly points in ${names}`;
   },
   frequentTapes: (draft: Scenario) => {
+    // Nobody swaps disks at noon to save an immutable store. Beside one, they must not be the older copy (R-2113).
+    const takesOffline =
+      isEarly(draft) || storesOf(draft).some(({ protection }) => protection === 'immutable');
     const isNightly = ({ protection, everyHours = 24 }: ScenarioStore) =>
-      protection === 'offline' && everyHours > TAPES.everyHours && everyHours <= 24;
+      (protection === 'immutable' || (protection === 'offline' && takesOffline)) &&
+      everyHours > TAPES.everyHours &&
+      everyHours <= 24;
     const names = changeStores(
       draft,
-      (it) =>
-        isEarly(draft) &&
-        isNightly(it) && { everyHours: TAPES.everyHours, keepDays: keepDaysOf(it), keep: undefined },
+      (it) => isNightly(it) && { everyHours: TAPES.everyHours, keepDays: keepDaysOf(it), keep: undefined },
     );
     return names && `two backups a day to ${names}`;
   },

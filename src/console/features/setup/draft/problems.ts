@@ -45,7 +45,20 @@ const located = (
   };
 };
 
-export const check = (scenario: Scenario, tables: readonly Table[]): Checked => {
+/** Without the rate, our prices in dollars would only get another sign. */
+const lacksRate = ({ money }: Scenario, first: Scenario): boolean =>
+  money?.exchangeRate === undefined && !['$', first.money?.currency].includes(money?.currency ?? '$');
+
+/** `first`: the setup before the edit. */
+export const check = (scenario: Scenario, tables: readonly Table[], first = scenario): Checked => {
+  if (lacksRate(scenario, first)) {
+    const table = tables.find(({ id }) => id === 'company')!;
+    const refusal = {
+      reason: 'Our prices are in US dollars.',
+      next: 'Enter the value of one dollar in your currency.',
+    };
+    return { valid: null, cells: [{ table, row: 'Company', column: 'exchangeRate', refusal }], others: [] };
+  }
   const file = toFile(scenario);
   const read = parseScenario(file);
   if (read.ok) return { valid: read.scenario, cells: [], others: [] };

@@ -84,8 +84,7 @@ const exchangeRate: Column = {
   field: (_, { scenario: { money } }: Workspace) => {
     if (!money || ((money.currency ?? '$') === '$' && (money.exchangeRate ?? 1) === 1)) return null;
     return {
-      text: typedText(money.exchangeRate ?? 1),
-      isAssumed: money.exchangeRate === undefined,
+      text: money.exchangeRate === undefined ? '' : typedText(money.exchangeRate),
       write: (text) => {
         const { min, max } = FIGURES.exchangeRate;
         const read = readNumber(text, { min, max }, { mark: text.includes('.') ? '.' : ',' });

@@ -4,7 +4,11 @@ import { type OptionComparison, conditionsFor, findOutFor } from '../../model/co
 import type { Entries } from '../../../bill/views/use-entries.ts';
 import { EnteredText } from '../../../bill/views/entered-text.tsx';
 import { PROPOSAL_LIMITS } from '../../../../simulation/domain/targets/proposal.ts';
-import { FAILURE_KINDS, FAILURE_LABELS } from '../../../../simulation/domain/failures/strike.ts';
+import {
+  FAILURE_KINDS,
+  FAILURE_LABELS,
+  type FailureKind,
+} from '../../../../simulation/domain/failures/strike.ts';
 import { Icon } from '../../../../console/ui/controls/icons.tsx';
 import { FAILURE_ICONS } from '../../../risks/views/table/outcome-table.tsx';
 import { allowedRangeText, proposalHeadlineOf } from '../../model/text.ts';
@@ -27,6 +31,7 @@ import { OptionPicture, platformOf } from '../picture.tsx';
 import { spelled } from '../../../risks/model/wording.ts';
 import { Footer } from '../../../../console/components/paper/footer.tsx';
 import { termText } from '../../../../simulation/domain/business-figures/plan-text.ts';
+import { isMiss } from '../../../../simulation/domain/failures/judge.ts';
 
 export type ProposalProps = { option: PlanOption; comparison: OptionComparison };
 
@@ -68,6 +73,12 @@ function SixFailures({ option, comparison }: ProposalProps) {
   const differ = FAILURE_KINDS.some(
     (failure) => new Set(option.services.map(({ allowed }) => allowed[failure].downtimeMs)).size > 1,
   );
+  // A time that meets the target of its service can exceed that of another.
+  const namesServices = (failure: FailureKind) => {
+    const after = option.results[failure]!.cell;
+    const limits = option.services.flatMap(({ allowed }) => allowed[failure].downtimeMs ?? []);
+    return !isMiss(after) && (after.downtimeMs ?? 0) > Math.min(...limits);
+  };
   return (
     <div>
       <table className="proposal-failures" aria-label="Longest downtime">
@@ -98,6 +109,9 @@ function SixFailures({ option, comparison }: ProposalProps) {
                     showsLoss={Boolean(results[failure]!.cell.lostWorkMs)}
                     marksMet
                   />
+                  {namesServices(failure) && (
+                    <small className="proposal-service">{results[failure]!.cell.service}</small>
+                  )}
                 </td>
               ))}
             </tr>
@@ -105,9 +119,10 @@ function SixFailures({ option, comparison }: ProposalProps) {
         </tbody>
       </table>
       <p className="proposal-note">
-        Simulated, not measured; ~ includes an assumed wait. {differ && 'Targets differ by service.'} “Loses”
-        is the most work lost. Real recoveries from ransomware take half to three times as long; some take
-        months.
+        Simulated, not measured; ~ includes an assumed wait.{' '}
+        {differ && 'Targets differ by service; a time is that of the worst miss, or else the longest.'}{' '}
+        “Loses” is the most work lost. Real recoveries from ransomware take half to three times as long; some
+        take months.
       </p>
     </div>
   );

@@ -183,8 +183,18 @@ const BROKEN: EvidenceTopic[] = [
   'volume-unhealthy',
 ];
 
+/** A machine that is added after an option was made gets no replica in it. */
+const withoutReplicaText = ({ setup: { vms }, today }: OptionContext): string | false => {
+  const others = vms.flatMap(({ name, replica, state }) => (state === 'running' && !replica ? name : []));
+  const countIn = (all: typeof vms) => all.filter(({ replica }) => replica).length;
+  return (
+    others.length > 0 && countIn(vms) > countIn(today.vms) && `${listed(others)} can do without a replica.`
+  );
+};
+
 /** The most important come first, because page 1 of the proposal has room for only a few. */
 const CONDITIONS: Text[] = [
+  withoutReplicaText,
   (it) => isAssumed(it, 'missing-machines') && 'The machines that the files do not list need nothing more.',
   (it) =>
     it.baseline.isProposed &&
@@ -216,7 +226,7 @@ const CONDITIONS: Text[] = [
   (it) =>
     isAssumed(it, 'directory') &&
     it.setup.servers?.some(({ name, vm }) => name === 'DC1' && vm === null) &&
-    'Our domain controller is a separate server, which the bills count. If it is a machine, say so in Setup.',
+    'Our domain controller is a separate server, which the bills count. If there is none, delete DC1 in Setup.',
   linkText,
   stepsText,
   sitesText,

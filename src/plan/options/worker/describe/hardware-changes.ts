@@ -118,6 +118,7 @@ const ofStorage = (context: OptionContext, sketch: OptionSketch): OptionChange[]
 
 const ofReplicas = ({ setup, today, owned }: OptionContext, sketch: OptionSketch): OptionChange[] => {
   const had = new Set(owned && today.vms.map(({ name, replica }) => `${name} ${replica?.to}`));
+  const running = setup.vms.filter(({ state }) => state === 'running').length;
   const added = Map.groupBy(
     setup.vms.filter(({ name, replica }) => replica && !had.has(`${name} ${replica.to}`)),
     ({ replica }) => replica!.to,
@@ -138,7 +139,7 @@ const ofReplicas = ({ setup, today, owned }: OptionContext, sketch: OptionSketch
     return {
       title:
         bought.length > 0
-          ? `Add ${hostsText(bought, i > 0 ? 'replica host' : 'standby host')}${i > 0 ? `,${where}` : ''}`
+          ? `Add ${hostsText(bought, i > 0 ? 'replica host' : 'standby host')}${i > 0 ? `,${where}` : ''}${count < running ? `, for ${count} of ${running} machines` : ''}`
           : `Replicate ${formatQuantity(count, 'machine')} to ${listed(namesOf(hosts))}`,
       reason: `${machines} can run without the main storage${i > 0 ? ` or ${sketch.sites[0].name}` : ''}.`,
       parts: namesOf(hosts),

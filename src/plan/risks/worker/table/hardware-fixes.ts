@@ -23,6 +23,14 @@ import { same } from '../../../../lib/same.ts';
 
 const candidateOf = (...changes: Change[]): FixCandidate => ({ repairs: false, changes });
 
+/** No everyday failure needs a second site. */
+const withStandbyFirst = (remedy: FixCandidate): FixCandidate[] => {
+  const changes = remedy.changes.map((it): Change =>
+    it.kind === 'replicaSite' ? { kind: 'standbyHost' } : it,
+  );
+  return same(changes, remedy.changes) ? [remedy] : [{ ...remedy, changes }, remedy];
+};
+
 export class HardwareFixes {
   readonly #today: StagedSetup;
   readonly #opened: ReturnType<typeof openForCases>;
@@ -70,14 +78,7 @@ export class HardwareFixes {
     if (strike.failure === 'patching')
       for (const { size, changes } of candidatesFor(world, one, reasons, analysis?.imported ?? {}))
         if (size === 1) yield candidateOf(...changes);
-    for (const remedy of reasons.length > 0 ? this.#remedyFor(one, column) : []) {
-      // No everyday failure needs a second site.
-      const changes = remedy.changes.map((it): Change =>
-        it.kind === 'replicaSite' ? { kind: 'standbyHost' } : it,
-      );
-      if (!same(changes, remedy.changes)) yield { ...remedy, changes };
-      yield remedy;
-    }
+    if (reasons.length > 0) yield* this.#remedyFor(one, column).flatMap(withStandbyFirst);
   }
 
   setupWith(candidate: FixCandidate): Scenario | null {

@@ -204,3 +204,11 @@ it('given no targets, then only Today is played, and nothing is recommended', ()
   const { options, recommended, closest } = comparisonFor({ setup: productDatacenter('two-node') });
   expect([options.map(({ key }) => key), recommended, closest]).toEqual([['today'], null, null]);
 });
+
+it('given a store whose place is not entered, then a further backup settles the fire, and no second site is bought for that', () => {
+  const setup = { ...productDatacenter('three-nodes'), backupStores: [{ name: 'Backup' }] };
+  const { options, recommended } = optionsOf(setup);
+  expect([options[0].results.site!.cell.verdict, recommended!.key, recommended!.sketch.sites.length]).toEqual(
+    ['unknown', 'all', 1],
+  );
+});

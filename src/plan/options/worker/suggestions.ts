@@ -19,7 +19,7 @@ import { COLUMN_NAMES, todayOf } from '../../../simulation/domain/targets/option
 import { same } from '../../../lib/same.ts';
 import { type Sought, closestTo, cheapestFor } from './search.ts';
 import { SUGGESTION_GOALS } from './goals.ts';
-import { missedBy, type OptionComparison, compareOptions, meetsAll } from '../model/comparison.ts';
+import { type OptionComparison, compareOptions, meetsAll } from '../model/comparison.ts';
 import { FAILURE_KINDS } from '../../../simulation/domain/failures/strike.ts';
 import { setupOfOption } from '../../../simulation/replay/setup/option.ts';
 import { runToCompletion } from '../../../lib/slices.ts';
@@ -164,10 +164,7 @@ class Suggester {
     );
     const [everyday, all] = [this.#found.get('everyday'), this.#found.get('all')];
     this.#lastTwoMerge =
-      everyday !== undefined &&
-      all !== undefined &&
-      all.bill.total <= everyday.bill.total &&
-      missedBy(all).length === 0;
+      everyday !== undefined && all !== undefined && all.bill.total <= everyday.bill.total && meetsAll(all);
   }
 
   *#critical(stays: boolean): Work<void> {

@@ -60,12 +60,20 @@ const missesOf = (harm: ServiceHarm, allowed: Allowed): JudgedHarm['misses'] => 
   load: !harm.unknown && exceeds(harm.overload?.ms ?? 0, allowed.downtimeMs),
 });
 
+/** The place of a store does not matter if the targets are met without that store. */
+const settled = <Harm extends ServiceHarm>(harm: Harm, allowed: Allowed): Harm => {
+  if (harm.unknown !== 'place' || harm.downtimeMs === null || harm.lostWorkMs === null) return harm;
+  const worse = { ...harm, unknown: undefined };
+  return Object.values(missesOf(worse, allowed)).includes(true) ? harm : worse;
+};
+
 export const cellOf = <Harm extends ServiceHarm>(
   row: ServiceRow,
   strike: Strike,
-  result: Harm,
+  harm: Harm,
 ): JudgedHarm<Harm> => {
   const allowed = row.allowed[strike.failure];
+  const result = row.hasTargets ? settled(harm, allowed) : harm;
   const misses = missesOf(result, allowed);
   const isJudged = (allowed.downtimeMs ?? allowed.lostWorkMs) !== null;
   const isMissed = Object.values(misses).includes(true) || result.downtimeMs === null;

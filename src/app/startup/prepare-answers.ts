@@ -35,7 +35,7 @@ const prepareForecast = async (link: Link, store: DatacenterStore, queries: Quer
 const prepareWorker = async (link: Link, store: DatacenterStore): Promise<void> => {
   const pool = sharedPool();
   await Promise.all([pool.prepare('risks'), rehearseRisks(link, store)]);
-  await Promise.all(['cost', 'files', 'whatIf'].map((subject) => pool.prepare(subject)));
+  await Promise.all(['table', 'options', 'files', 'whatIf'].map((subject) => pool.prepare(subject)));
 };
 
 export const prepareAnswers = async (

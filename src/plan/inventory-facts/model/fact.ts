@@ -84,7 +84,7 @@ export const renewalFact = (value: number, currency: string): FigureFact => ({
   key: RENEWAL,
   label: 'VMware’s renewal quote',
   question: 'What is VMware’s renewal quote, per year?',
-  because: 'Estimated from the list price for each core.',
+  because: 'Without one, we take the list price for each core.',
   origin: 'assumed',
   min: 1,
   max: 1_000_000_000,

@@ -17,8 +17,7 @@ type RowProps<F extends OpenFact> = {
 /** Marks the user's own answers, because an answer counts as a fact and a suggestion as a guess. */
 const hintOf = ({ fact, answer, onAnswer }: RowProps<OpenFact>): ReactNode => {
   const { label, because, value, origin, isChoice } = fact;
-  if (answer === undefined ? origin === 'answered' : answer !== 'unknown')
-    return 'options' in fact ? `Your answer. ${because}` : 'Your answer.';
+  if (answer === undefined ? origin === 'answered' : answer !== 'unknown') return `Your answer. ${because}`;
   return (
     <>
       {because}{' '}

@@ -32,6 +32,13 @@ export const DISASTER_SWITCHES: readonly SwitchedOff[] = [
     ['../domain/backup/survival.ts', 'takenWithSite'],
     always('none'),
   ),
+  off(
+    'R-2117',
+    'no entry is kept',
+    'a-proposal-is-entered',
+    ['../domain/targets/proposal.ts', 'tidyProposal'],
+    always(undefined),
+  ),
   off('R-2103', 'the files survive', STORAGE, ['hyperv/lost-files.ts', 'loseVmFiles'], idle),
   off('R-2104', 'the NAS does not burn', FIRE, ['faults/store-losses.ts', 'losePoints'], idle),
   off('R-2105', 'the array is spared', ATTACK, ['faults/destruction.ts', 'eraseArrays'], idle),

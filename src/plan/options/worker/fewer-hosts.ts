@@ -77,7 +77,7 @@ const partWith = (cluster: ScenarioCluster, file: Scenario): Scenario => ({
 
 /**
  * Returns the changes that shrink a cluster. Its sites shrink together, which keeps their votes balanced. Each site
- * must still be able to run all machines.
+ * must still be able to run all machines with a host to spare, as in a new design.
  */
 const shrunk = (original: Scenario, need: Need): Change[] => {
   const [file, { name }] = [partWith(need.cluster, original), need.cluster];
@@ -89,6 +89,7 @@ const shrunk = (original: Scenario, need: Need): Change[] => {
       ({ site }) => site,
     );
   const sites = [...bySite().keys()];
+  const ofSite = sites.length > 1 ? { ...need, spares: 1 } : need;
   const round = sites.map((site): Change => ({
     kind: 'oneNodeLess',
     name,
@@ -97,7 +98,7 @@ const shrunk = (original: Scenario, need: Need): Change[] => {
   const changes: Change[] = [];
   while (
     round.every((change) => !oneNodeLess(cluster, file, { ...change, original })) &&
-    [...bySite().values()].every((hosts) => carries(hosts.filter(isInService), need))
+    [...bySite().values()].every((hosts) => carries(hosts.filter(isInService), ofSite))
   )
     changes.push(...round);
   const needsWitness =

@@ -41,16 +41,28 @@ export const withTypedPrices = (line: BillLine, typed: readonly TypedPrice[] = [
   return lineOf(line.key, items, line.label);
 };
 
+/** Returns the prices of the option with this name, its own first. Without a name, those that all options share. */
+export const pricesIn = ({ unitPrices = [] }: ProposalEntries = {}, name?: string): TypedPrice[] => [
+  ...unitPrices.filter(({ option }) => option !== undefined && option === name),
+  ...unitPrices.filter(({ option }) => option === undefined),
+];
+
+/** Once an option is today's setup, its own prices are those of all options, so that its support stays as promised. */
+export const pricesAfter = ({ unitPrices = [] }: ProposalEntries, name: string): TypedPrice[] => {
+  const own = new Set(unitPrices.flatMap((it) => (it.option === name ? it.item : [])));
+  return unitPrices.flatMap(({ option, ...price }) => {
+    if (option === undefined) return own.has(price.item) ? [] : price;
+    return option === name ? price : { ...price, option };
+  });
+};
+
 /** A line of Today is part of the upkeep, which every option has too. */
 export const countsIn = ({ option }: OwnLine, name: string): boolean =>
   option === undefined ? name !== COLUMN_NAMES.today : option === name || option === COLUMN_NAMES.today;
 
 /** Returns the bill of the option with this name. Entries that the bill has already are replaced. */
-export const withEntries = (
-  bill: Bill,
-  name: string,
-  { unitPrices, ownLines = [] }: ProposalEntries = {},
-): Bill => {
+export const withEntries = (bill: Bill, name: string, entries: ProposalEntries = {}): Bill => {
+  const [unitPrices, { ownLines = [] }] = [pricesIn(entries, name), entries];
   const itemsOf = (isEachYear: boolean) =>
     ownLines.flatMap((it) =>
       countsIn(it, name) && Boolean(it.yearly) === isEachYear

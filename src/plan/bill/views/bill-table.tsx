@@ -12,7 +12,8 @@ import { Icon } from '../../../console/ui/controls/icons.tsx';
 import { LinkButton } from '../../../console/ui/controls/link-button.tsx';
 import './bill.css';
 
-type Props = Entries & { bill: Bill; option: string; currency: string };
+/** `isOffer`: what is typed here counts for this option alone, as the prices of one vendor do. */
+type Props = Entries & { bill: Bill; option: string; isOffer: boolean; currency: string };
 
 const PRICE = { unit: 'amount', min: 0, max: PROPOSAL_LIMITS.amount } as const;
 const QUANTITY = { unit: 'number', min: 0, max: PROPOSAL_LIMITS.quantity } as const;
@@ -56,9 +57,19 @@ function Amounts({
   ));
 }
 
-function ItemRow({ row, entries, change, ...props }: Omit<Props, 'bill' | 'option'> & { row: BillRow }) {
+function ItemRow({
+  row,
+  entries,
+  change,
+  option,
+  isOffer,
+  ...props
+}: Omit<Props, 'bill'> & { row: BillRow }) {
   const { label, quantity, unitPrice, estimate, key, now, perYear } = row;
-  const others = (entries.unitPrices ?? []).filter(({ item }) => item !== label);
+  const [{ unitPrices = [] }, only] = [entries, isOffer ? option : undefined];
+  const own = unitPrices.find((it) => it.item === label && it.option === only);
+  const others = unitPrices.filter((it) => it !== own);
+  const shared = others.find((it) => it.item === label && it.option === undefined);
   return (
     <tr>
       <th scope="row">{label}</th>
@@ -67,11 +78,14 @@ function ItemRow({ row, entries, change, ...props }: Omit<Props, 'bill' | 'optio
         <UnitPrice
           {...props}
           item={label}
-          typed={estimate === undefined ? undefined : unitPrice}
-          estimate={estimate ?? unitPrice}
+          typed={own?.unitPrice}
+          estimate={shared?.unitPrice ?? estimate ?? unitPrice}
           onApply={(price) =>
             change({
-              unitPrices: price === undefined ? others : [...others, { item: label, unitPrice: price }],
+              unitPrices:
+                price === undefined
+                  ? others
+                  : [...others, { item: label, unitPrice: price, ...(isOffer && { option }) }],
             })
           }
         />
@@ -157,9 +171,13 @@ export function BillTable({
   hasOwnLines,
   ...props
 }: Props & { term: string; hasOwnLines: boolean }) {
-  const { entries, change, option, currency, disabled } = props;
+  const { entries, change, option, isOffer, currency, disabled } = props;
   const { ownLines = [] } = entries;
-  const line = { item: 'Further item', quantity: 1, ...(option === COLUMN_NAMES.today && { option }) };
+  const line = {
+    item: 'Further item',
+    quantity: 1,
+    ...((isOffer || option === COLUMN_NAMES.today) && { option }),
+  };
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- each entry applies itself, so the dialog need not ask before it closes
     <table className="bill" aria-label="The bill" onChange={(event) => event.stopPropagation()}>

@@ -13,13 +13,14 @@ import type { TypedPrice } from '../../../simulation/domain/targets/proposal.ts'
 import { type Findings, onLocalDisks, findingsOf } from '../../../simulation/domain/import/findings.ts';
 import { vmwareClustersOf, withVmwareHosts } from './vmware.ts';
 import { targetsIn } from '../../../simulation/engine/business/figures/targets.ts';
+import { pricesIn } from '../model/entries.ts';
 
 export type Baseline = {
   open: Design;
   /** The hardware and licenses that are paid for, each host with its platform. Undefined if all is bought new. */
   owned: Design | undefined;
   pricing: Pricing;
-  unitPrices: readonly TypedPrice[] | undefined;
+  unitPrices: readonly TypedPrice[];
   /** The list price of the hardware and licenses of `open`. */
   listPrice: number;
   /** Whether support for the licensed version ends soon. */
@@ -120,7 +121,7 @@ export const baselineOf = (world: World, file: Scenario, imported = findingsOf(f
     open,
     owned: targetsIn(world).alreadyOwned ? withVmwareHosts(open, vmware) : undefined,
     pricing,
-    unitPrices: world.proposal?.unitPrices,
+    unitPrices: pricesIn(world.proposal),
     listPrice: listPriceOf(open, pricing),
     isOutdated: needsUpgrade && supportEndOf(versionIn(world)) !== null,
     outdatedHosts: new Set(imported && needsUpgrade ? outdatedIn(world, imported) : []),

@@ -151,13 +151,15 @@ export function OptionDialog(props: Props) {
           <h4>
             The bill{' '}
             <small>
-              <i>Italic</i> prices are our estimates. Yours apply to all options.
+              <i>Italic</i> prices are our estimates. Yours apply to{' '}
+              {kind === 'own' ? 'this option only' : 'all options'}.
             </small>
           </h4>
           <BillTable
             {...entries}
             bill={bill}
             option={name}
+            isOffer={kind === 'own'}
             currency={comparison.currency}
             term={termText(comparison)}
             hasOwnLines={kind !== 'former'}

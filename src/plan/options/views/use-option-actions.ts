@@ -12,8 +12,8 @@ import type { OptionsRun } from './use-options.ts';
 import { useNotify } from '../../../console/ui/layout/notices.tsx';
 import { useReadOnly } from '../../../console/store/selectors/rows.ts';
 import { useReplacement } from '../../../console/api-hooks/commands.ts';
-import { tidyProposal } from '../../../simulation/domain/targets/proposal.ts';
-import { countsIn } from '../../bill/model/entries.ts';
+import { tidyProposal, type TypedPrice } from '../../../simulation/domain/targets/proposal.ts';
+import { countsIn, pricesAfter } from '../../bill/model/entries.ts';
 
 /** Each rejects with the reason if nothing was changed. */
 export type OptionTools = {
@@ -37,15 +37,15 @@ export const useOptionActions = (
       notify({ kind: 'error', title: 'Nothing was changed', text: message }),
     );
   const storedOf = (name: string) => setup!.options!.find((it) => it.name === name)!;
-  /** Own lines refer to their option by its name. */
+  /** Prices and own lines refer to their option by its name. */
   const replace = (name: string, next: StoredOption | null) =>
     attempt(async () => {
-      const ownLines = entries.entries.ownLines?.flatMap((it) =>
-        it.option === name ? (next ? { ...it, option: next.name } : []) : it,
-      );
+      const { ownLines, unitPrices } = entries.entries;
+      const moved = <Entry extends TypedPrice>(all: Entry[] = []) =>
+        all.flatMap((it) => (it.option === name ? (next ? { ...it, option: next.name } : []) : it));
       onShow(next && ownKeyOf(next.name));
       await tools.store(next, name);
-      if (ownLines) entries.change({ ownLines });
+      entries.change({ ownLines: moved(ownLines), unitPrices: moved(unitPrices) });
     });
   const isFull = (setup?.options?.length ?? 0) >= MAX_OPTIONS;
   return {
@@ -69,6 +69,7 @@ export const useOptionActions = (
           runbook: setup!.runbook,
           proposal: tidyProposal({
             ...entries.entries,
+            unitPrices: pricesAfter(entries.entries, name),
             ownLines: entries.entries.ownLines?.flatMap((it) =>
               countsIn(it, name) ? { ...it, option: COLUMN_NAMES.today } : [],
             ),

@@ -13,6 +13,7 @@ import { fetchJob } from '../../risks/views/fetch-job.ts';
 import { useEntries } from '../../bill/views/use-entries.ts';
 import type { ProposalEntries } from '../../../simulation/domain/targets/proposal.ts';
 import { useDatacenter } from '../../../console/store/hooks.tsx';
+import { pricesIn } from '../../bill/model/entries.ts';
 
 export type AnsweringTools = { findQuestions: FindQuestions; giveAnswers: GiveAnswers };
 
@@ -34,13 +35,13 @@ const NONE: OwnOptions = { options: [], unfit: [] };
 const keysOf = (setup: Scenario) => {
   const [played, prices, own] = [
     playKeyOf(setup),
-    JSON.stringify(setup.proposal?.unitPrices),
+    JSON.stringify(pricesIn(setup.proposal)),
     JSON.stringify(setup.options),
   ];
   return {
     suggestions: { key: played + prices, subject: played },
     own: { key: played + own + prices, subject: played + own },
-    inquiry: played + own + prices + JSON.stringify(setup.proposal?.ownLines),
+    inquiry: played + own + JSON.stringify([setup.proposal?.unitPrices, setup.proposal?.ownLines]),
   };
 };
 

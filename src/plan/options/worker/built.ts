@@ -1,6 +1,6 @@
 /** Makes an option today's setup. */
 import { type ProposalEntries, tidyProposal } from '../../../simulation/domain/targets/proposal.ts';
-import { countsIn } from '../../bill/model/entries.ts';
+import { countsIn, pricesAfter } from '../../bill/model/entries.ts';
 import {
   COLUMN_NAMES,
   todayOf,
@@ -23,6 +23,7 @@ const entriesAfter = (
 ) =>
   tidyProposal({
     ...entries,
+    unitPrices: pricesAfter(entries, name),
     oldHosts: entries.oldHosts?.filter((host) => hosts.has(host)),
     ownLines: ownLines.flatMap((line) => {
       if (!countsIn(line, name)) return line;

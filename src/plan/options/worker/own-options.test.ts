@@ -72,6 +72,23 @@ it('given a typed unit price, then every option has it, and remembers our estima
   expect(racks).toMatchObject(options.map(() => ({ unitPrice: 1, estimate: 300 })));
 });
 
+it('given a price of the offer alone, then no other option has it, and the offer keeps it when it is built', () => {
+  const unitPrices = [
+    { item: 'Rack unit', unitPrice: 2 },
+    { item: 'Rack unit', unitPrice: 1, option: 'Offer' },
+  ];
+  const today = { ...WITH_OFFER, proposal: { unitPrices } };
+  const { options } = optionsOf(today, {}, true);
+  const racks = options.map(
+    ({ bill }) => billRowsOf(bill).find(({ label }) => label === 'Rack unit')!.unitPrice,
+  );
+  const offer = options.find(({ kind }) => kind === 'own')!;
+  expect(racks).toEqual(options.map((it) => (it === offer ? 1 : 2)));
+  expect(optionsOf(builtSetupOf(today, offer, 'Before'), {}, true).options[0].bill.perYear).toBe(
+    offer.bill.perYear,
+  );
+});
+
 it('when the offer is built, then its lines are paid or have become upkeep, and the earlier setup is never recommended', () => {
   const ownLines = [
     { item: 'Once', quantity: 1, unitPrice: 100 },

@@ -1,14 +1,13 @@
 /** What a user enters for the bills of Options and for the proposal. */
 import { flag, group, list, number, text, allOptional } from '../actions/field.ts';
 
-/** Without `unitPrice`, the sender of a copy has left the amount out. */
-export type TypedPrice = { item: string; unitPrice?: number | undefined };
+/** Without `unitPrice`, the sender of a copy has left the amount out. With `option`, it counts in that option only. */
+export type TypedPrice = { item: string; unitPrice?: number | undefined; option?: string | undefined };
 
 /** Without `option`, the line counts in all options but Today. */
 export type OwnLine = TypedPrice & {
   quantity: number;
   yearly?: boolean | undefined;
-  option?: string | undefined;
 };
 
 export type ProposalEntries = {
@@ -36,21 +35,24 @@ const PRICE = {
   unitPrice: number([0, MAX.amount], { optional: true }),
 };
 
+const onlyIn = (otherwise: string) =>
+  text('prose', {
+    max: MAX.item,
+    optional: true,
+    description: `The only option in which it counts; default: ${otherwise}`,
+  });
+
 const OWN_LINE = group({
   ...PRICE,
   quantity: number([0, MAX.quantity], { defaultValue: 1 }),
   yearly: flag({ optional: true, description: 'Due each year, not once' }),
-  option: text('prose', {
-    max: MAX.item,
-    optional: true,
-    description: 'The only option in which it counts; default: all but Today',
-  }),
+  option: onlyIn('all but Today'),
 });
 
 export const PROPOSAL_FIELDS = allOptional({
-  unitPrices: list(group(PRICE), [0, 1_000], {
+  unitPrices: list(group({ ...PRICE, option: onlyIn('all') }), [0, 1_000], {
     inForm: false,
-    description: 'Prices that replace our estimates in all options',
+    description: 'Prices that replace our estimates',
   }),
   ownLines: list(OWN_LINE, [0, MAX.lines], { inForm: false, description: 'Further lines of the bill' }),
   oldHosts: list(text('name'), [0, 10_000], {

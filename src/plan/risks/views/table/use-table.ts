@@ -15,6 +15,7 @@ import type { RiskTable, TableJob } from '../../model/table/table.ts';
 import type { Watch } from '../../../../lib/watch.ts';
 import { PROPOSAL_COMMAND } from '../../../../simulation/domain/business-figures/figure-commands.ts';
 import { SharedRun, type RunRequest, useSharedRun } from '../../../components/shared-run.ts';
+import { pricesIn } from '../../../bill/model/entries.ts';
 
 export type TableSource = {
   readSetup: () => Promise<Scenario>;
@@ -57,7 +58,7 @@ type Shown = { table: RiskTable | null; picture: DatacenterStore | null };
 const TABLE = new SharedRun<Shown>();
 
 const playing = (setup: Scenario, play: TableSource['play']): RunRequest<Shown> => ({
-  key: playKeyOf(setup) + JSON.stringify(setup.proposal?.unitPrices),
+  key: playKeyOf(setup) + JSON.stringify(pricesIn(setup.proposal)),
   work: async ({ onProgress, ...watch }) => {
     let shown: Shown = { table: null, picture: null };
     const show = (news: Partial<Shown>) => onProgress?.((shown = { ...shown, ...news }));

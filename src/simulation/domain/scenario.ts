@@ -342,7 +342,13 @@ export type ScenarioRandomFault = {
 };
 
 /** A setup with a name. Read it with `setupOfOption`, because its machines and services are those of the datacenter. */
-export type StoredOption = { name: string; former?: boolean | undefined; setup: Scenario };
+export type StoredOption = {
+  name: string;
+  /** Its first name, to which its prices and lines refer. A rename leaves them alone, so that one Undo takes it back whole. */
+  billedAs?: string | undefined;
+  former?: boolean | undefined;
+  setup: Scenario;
+};
 
 export type Scenario = StoredTargets & {
   name: string;

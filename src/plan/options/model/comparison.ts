@@ -7,6 +7,7 @@ import { sumOf } from '../../../lib/format/numbers.ts';
 import type { ProposalEntries } from '../../../simulation/domain/targets/proposal.ts';
 import { withEntries } from '../../bill/model/entries.ts';
 import type { Cell } from '../../../simulation/domain/failures/outcome.ts';
+import { billedNameOf } from '../../../simulation/domain/targets/options.ts';
 
 export type OptionComparison = Suggestions & {
   unfit: UnfitOption[];
@@ -63,7 +64,11 @@ export const compareOptions = (
   );
   const options = [...others, ...(own?.options ?? []), ...stay].map((it) => ({
     ...it,
-    bill: withEntries(it.bill, it.name, it.kind === 'former' ? { unitPrices: entries?.unitPrices } : entries),
+    bill: withEntries(
+      it.bill,
+      billedNameOf(it),
+      it.kind === 'former' ? { unitPrices: entries?.unitPrices } : entries,
+    ),
   }));
   const isDecided = suggestions.isDecided && own !== null;
   const eligible =

@@ -60,6 +60,8 @@ export type PlanOption = {
   key: string;
   kind: 'today' | 'suggested' | 'own' | 'former';
   name: string;
+  /** See `StoredOption`. */
+  billedAs?: string | undefined;
   caption: string;
   setup: Scenario;
   isOnVmware: boolean;

@@ -72,8 +72,8 @@ export const claimText = (option: PlanOption, comparison: OptionComparison): str
       : `${among} is the cheapest that misses no target that we can judge.`;
   const rival =
     recommended &&
-    `“${recommended.name}” ${meetsAll(option) ? 'does too' : 'meets all'}, for ${amountText(recommended.bill.total, currency)}.`;
-  return sentences(standingText(option, comparison), rival ?? '');
+    `Another option, “${recommended.name}”, ${meetsAll(option) ? 'does too' : 'meets all'}, for ${amountText(recommended.bill.total, currency)}.`;
+  return sentences(standingText(option, comparison, `This proposal, “${option.name}”,`), rival ?? '');
 };
 
 /** The targets that an option misses, and the long outages that no target covers. */

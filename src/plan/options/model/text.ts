@@ -173,17 +173,18 @@ export const optionsLeadOf = (comparison: OptionComparison): { headline: string;
   };
 };
 
-/** Why an option stands where it does, in one line. */
-export const standingText = (option: PlanOption, comparison: OptionComparison): string => {
+/** Why an option stands where it does, in one line. `subject` begins its first sentence. */
+export const standingText = (option: PlanOption, comparison: OptionComparison, subject = 'It'): string => {
   if (option === comparison.recommended) return 'The cheapest option that meets all targets.';
   if (!isPlayed(option) || !comparison.hasTargets) return '';
   const [missed, unknown] = [missedBy(option), unknownIn(option)];
-  return sentences(
-    missed.length > 0 && `It misses the targets for ${failuresText(missed)}.`,
-    unknown.length > 0 && `The result of ${failuresText(unknown)} is not known.`,
-    meetsAll(option) && 'It meets all targets.',
-    ...option.breaches.map((it) => `It ${BREACHES[it]}.`),
-  );
+  const claims = [
+    missed.length > 0 && `misses the targets for ${failuresText(missed)}`,
+    unknown.length > 0 && `has no known result for ${failuresText(unknown)}`,
+    meetsAll(option) && 'meets all targets',
+    ...option.breaches.map((it) => BREACHES[it]),
+  ].filter((it) => it !== false);
+  return sentences(...claims.map((claim, i) => `${i === 0 ? subject : 'It'} ${claim}.`));
 };
 
 export const proposalHeadlineOf = (option: PlanOption, { renewal, isOwned }: OptionComparison): string => {
@@ -196,8 +197,14 @@ export const proposalHeadlineOf = (option: PlanOption, { renewal, isOwned }: Opt
   const bought = changes.find(({ parts }) =>
     hosts.some(({ name, isNew, machines }) => isNew && machines > 0 && parts.includes(name)),
   );
+  const ofCopies = phrases.find((phrase) =>
+    changes.some(
+      (it) =>
+        it.phrase === phrase && hosts.some(({ name, replicas }) => replicas > 0 && it.parts.includes(name)),
+    ),
+  );
   if (renewal && bought?.phrase)
-    return `${isOnVmware ? 'Stay on VMware' : 'Move to Hyper-V'}, with ${bought.phrase}.`;
+    return `${isOnVmware ? 'Stay on VMware' : 'Move to Hyper-V'}, with ${listed([...new Set([bought.phrase, ofCopies ?? bought.phrase])])}.`;
   const first = renewal
     ? isOnVmware
       ? 'Stay on VMware'
@@ -206,12 +213,6 @@ export const proposalHeadlineOf = (option: PlanOption, { renewal, isOwned }: Opt
       ? `Buy ${phrases.shift()}`
       : 'Keep our hosts';
   // Copies on hosts change most. Of the stores, the last one protects best.
-  const added =
-    phrases.find((phrase) =>
-      changes.some(
-        (it) =>
-          it.phrase === phrase && hosts.some(({ name, replicas }) => replicas > 0 && it.parts.includes(name)),
-      ),
-    ) ?? phrases.at(-1);
+  const added = phrases.find((phrase) => phrase === ofCopies) ?? phrases.at(-1);
   return `${first}${added ? `, with ${added}` : ''}.`;
 };

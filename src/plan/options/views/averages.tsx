@@ -49,14 +49,14 @@ function Balance({ pair, plan }: { pair: Pair; plan: CostPlan & PlanText }) {
   const rows = [
     row('Price, bought new', ({ price }) => amount(price / plan.years)),
     row('Unplanned downtime per virtual machine', ({ downtimeMs }) => minutesText(downtimeMs)),
-    row('Downtime for patching', ({ restartsMs }) => minutesText(restartsMs)),
     ...(plan.workingHour > 0
       ? [
-          row('Loss from ordinary failures', (design) => amount(design.meanYear - ofDisasters(design))),
+          row('Loss from ordinary failures and restarts', (design) =>
+            amount(design.meanYear - ofDisasters(design) + design.restarts / plan.years),
+          ),
           row('Loss from rare disasters', (design) =>
             lacksCopy(design) ? 'No copy, no price' : amount(ofDisasters(design)),
           ),
-          row('Loss from patching', ({ restarts }) => amount(restarts / plan.years)),
         ]
       : []),
   ];

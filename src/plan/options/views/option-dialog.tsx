@@ -11,7 +11,7 @@ import { formatPercent } from '../../../lib/format/format.ts';
 import { OptionPicture, platformOf } from './picture.tsx';
 import { Dialog } from '../../../console/ui/layout/dialog.tsx';
 import { EnteredText } from '../../bill/views/entered-text.tsx';
-import { MAX_OPTION_NAME } from '../../../simulation/domain/targets/options.ts';
+import { MAX_OPTION_NAME, billedNameOf } from '../../../simulation/domain/targets/options.ts';
 import { standingOf, standingText } from '../model/text.ts';
 import { BillTable } from '../../bill/views/bill-table.tsx';
 import { amountText } from '../../../simulation/domain/business-figures/amount-text.ts';
@@ -158,7 +158,7 @@ export function OptionDialog(props: Props) {
           <BillTable
             {...entries}
             bill={bill}
-            option={name}
+            option={billedNameOf(option)}
             isOffer={kind === 'own'}
             currency={comparison.currency}
             term={termText(comparison)}

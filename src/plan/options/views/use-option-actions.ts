@@ -7,6 +7,7 @@ import {
   freeOptionName,
   optionNameProblem,
   COLUMN_NAMES,
+  billedNameOf,
 } from '../../../simulation/domain/targets/options.ts';
 import type { OptionsRun } from './use-options.ts';
 import { useNotify } from '../../../console/ui/layout/notices.tsx';
@@ -37,15 +38,14 @@ export const useOptionActions = (
       notify({ kind: 'error', title: 'Nothing was changed', text: message }),
     );
   const storedOf = (name: string) => setup!.options!.find((it) => it.name === name)!;
-  /** Prices and own lines refer to their option by its name. */
   const replace = (name: string, next: StoredOption | null) =>
     attempt(async () => {
-      const { ownLines, unitPrices } = entries.entries;
-      const moved = <Entry extends TypedPrice>(all: Entry[] = []) =>
-        all.flatMap((it) => (it.option === name ? (next ? { ...it, option: next.name } : []) : it));
+      const [{ ownLines = [], unitPrices = [] }, billed] = [entries.entries, billedNameOf(storedOf(name))];
+      const isOfOthers = ({ option }: TypedPrice) => option !== billed;
       onShow(next && ownKeyOf(next.name));
       await tools.store(next, name);
-      entries.change({ ownLines: moved(ownLines), unitPrices: moved(unitPrices) });
+      if (!next)
+        entries.change({ ownLines: ownLines.filter(isOfOthers), unitPrices: unitPrices.filter(isOfOthers) });
     });
   const isFull = (setup?.options?.length ?? 0) >= MAX_OPTIONS;
   return {
@@ -61,7 +61,7 @@ export const useOptionActions = (
       return tools.edit({ name, setup: from });
     },
     edit: ({ name, setup: own }: PlanOption) => tools.edit({ name, replaces: name, setup: own }),
-    tryIt: ({ name, setup: own }: PlanOption) =>
+    tryIt: ({ name, billedAs = name, setup: own }: PlanOption) =>
       attempt(async () => {
         await tools.open({
           ...own,
@@ -69,9 +69,9 @@ export const useOptionActions = (
           runbook: setup!.runbook,
           proposal: tidyProposal({
             ...entries.entries,
-            unitPrices: pricesAfter(entries.entries, name),
+            unitPrices: pricesAfter(entries.entries, billedAs),
             ownLines: entries.entries.ownLines?.flatMap((it) =>
-              countsIn(it, name) ? { ...it, option: COLUMN_NAMES.today } : [],
+              countsIn(it, billedAs) ? { ...it, option: COLUMN_NAMES.today } : [],
             ),
           }),
         });

@@ -6,6 +6,7 @@ import {
   todayOf,
   withOption,
   freeOptionName,
+  billedNameOf,
 } from '../../../simulation/domain/targets/options.ts';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import type { PlanOption } from '../model/option.ts';
@@ -56,7 +57,11 @@ export const builtSetupOf = (
     newestLicenses: true,
     keepsPlatform: isOnVmware(setup) ? today.keepsPlatform : undefined,
     ownedHardware: undefined,
-    proposal: entriesAfter(today.proposal, name, new Set(setup.hosts.map((it) => it.name))),
+    proposal: entriesAfter(
+      today.proposal,
+      billedNameOf(whole.options?.find((it) => it.name === name) ?? { name }),
+      new Set(setup.hosts.map((it) => it.name)),
+    ),
     options: whole.options,
     ...(hasRealNames(today) && { realNames: true }),
   };

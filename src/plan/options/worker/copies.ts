@@ -3,15 +3,23 @@
 import type { ScenarioVm } from '../../../simulation/domain/scenario.ts';
 import { THIRD_PLACE_SHARE, DEFAULT_SITE } from '../../../simulation/domain/sites/new-site.ts';
 import { can } from '../../../simulation/domain/versions/versions.ts';
-import { addReplicaHost, addScenarioSite } from '../../../simulation/what-if/changes/replicas.ts';
+import {
+  addReplicaHost,
+  addScenarioSite,
+  hasController,
+} from '../../../simulation/what-if/changes/replicas.ts';
 import { addBareHosts, type DatacenterDraft, freeComputerName } from './hardware.ts';
 import { type SizedHostGroup } from './sizing.ts';
 import { ADDED_CONTROLLERS } from '../../../simulation/engine/build/servers.ts';
 import { spaceMB } from '../../bill/worker/machines.ts';
 
-export const addSecondSite = ({ file, names }: DatacenterDraft): string => {
+export const addSecondSite = ({ file, names }: DatacenterDraft, hasReplicas = false): string => {
   const [first, site = DEFAULT_SITE.name] = names.sites;
-  return addScenarioSite(file, file.hosts, { first, site, directory: ADDED_CONTROLLERS.secondSite });
+  return addScenarioSite(file, file.hosts, {
+    first,
+    site,
+    directory: hasReplicas && hasController(file.vms, file) ? null : ADDED_CONTROLLERS.secondSite,
+  });
 };
 
 /** `name` is that of the first host. */

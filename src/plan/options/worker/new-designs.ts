@@ -191,7 +191,7 @@ export const builderFor = (
     if (copy === 'standby') addReplicaHosts(draft, copies(), { site: places?.main, name: 'HVSTANDBY01' });
     if (copy === 'replica')
       addReplicaHosts({ ...draft, switches: 1 }, copies(), {
-        site: addSecondSite(draft),
+        site: addSecondSite(draft, true),
         name: 'HVREPLICA01',
       });
     if (copy === 'stretched') stretchClusters(draft, groups, addSecondSite(draft));

@@ -1,5 +1,4 @@
 /** An own option has its own hardware, and today's machines, targets and prices. */
-import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import {
   withPreset,
   optionsOf,
@@ -10,9 +9,7 @@ import {
   WIRING,
 } from './testing/exports.ts';
 import { productDatacenter } from '../../../testing/datacenters/product-datacenters.ts';
-import { checked } from '../../../testing/datacenters/own-company.ts';
-import { toFile } from '../../../simulation/scenario/to-file.ts';
-import { withOption } from '../../../simulation/domain/targets/options.ts';
+import { withOption, freeOptionName } from '../../../simulation/domain/targets/options.ts';
 import { ownKeyOf } from '../model/option.ts';
 import { it, expect } from 'vitest';
 import { shownChecksum } from '../../../simulation/engine/kernel/shown-checksum.ts';
@@ -25,6 +22,14 @@ import { isEligible } from '../model/comparison.ts';
 import { designOf } from '../../risks/worker/testing/inventories.ts';
 import { withChanges } from '../../risks/worker/applied/reimported.ts';
 import { companyChangeIn } from '../../../simulation/domain/targets/company-change.ts';
+import { applyChange } from '../../../simulation/what-if/changes/apply.ts';
+import { isLocalDisks } from '../../../simulation/domain/storage/local-disks.ts';
+import { renamedDesign } from '../../../simulation/replay/files/neutral/renamed-design.ts';
+import { toFile } from '../../../simulation/scenario/to-file.ts';
+import { checked } from '../../../testing/datacenters/own-company.ts';
+import { runToCompletion } from '../../../lib/slices.ts';
+import { ownOptionsOf } from './suggestions.ts';
+import type { Scenario } from '../../../simulation/domain/scenario.ts';
 
 const TODAY: Scenario = { ...withPreset(productDatacenter('three-nodes')), alreadyOwned: true };
 const SUGGESTED = optionsOf(TODAY).recommended!;
@@ -87,6 +92,36 @@ it('given a price of the offer alone, then no other option has it, and the offer
   expect(optionsOf(builtSetupOf(today, offer, 'Before'), {}, true).options[0].bill.perYear).toBe(
     offer.bill.perYear,
   );
+});
+
+it('given an offer with a price, when it is renamed and edited, then it keeps the price without a change of the entries', () => {
+  const today = {
+    ...WITH_OFFER,
+    proposal: { unitPrices: [{ item: 'Rack unit', unitPrice: 1, option: 'Offer' }] },
+  };
+  const [{ setup }] = today.options!;
+  const edited = withOption(
+    withOption(today, { name: 'Quote 7', setup }, 'Offer'),
+    { name: 'Quote 7', setup },
+    'Quote 7',
+  );
+  const totalIn = (one: Scenario) =>
+    optionsOf(checked(toFile(one)), {}, true).options.find(({ kind }) => kind === 'own')!.bill.total;
+  expect([totalIn(edited), freeOptionName('Offer', edited.options)]).toEqual([totalIn(today), 'Offer 2']);
+});
+
+it('given an offer with replicas on local disks, then a copy with neutral names has the same results and price', () => {
+  const today = withOption(
+    WITH_OFFER,
+    { name: 'Offer', setup: applyChange(SUGGESTED.setup, { kind: 'replicaSite' }) as Scenario },
+    'Offer',
+  );
+  const figuresOf = (one: Scenario) => {
+    const { bill, results } = runToCompletion(ownOptionsOf(one)).options[0];
+    return [bill.total, Object.values(results).map(({ cell }) => [cell.downtimeMs, cell.lostWorkMs])];
+  };
+  expect(today.options![0].setup.arrays.some(isLocalDisks)).toBe(true);
+  expect(figuresOf(renamedDesign(today).scenario)).toEqual(figuresOf(today));
 });
 
 it('when the offer is built, then its lines are paid or have become upkeep, and the earlier setup is never recommended', () => {

@@ -215,7 +215,7 @@ export function* ownOptionsOf(setup: Scenario, cache = new PlayCache()): Work<Ow
   const own: OwnOptions = { options: [], unfit: [] };
   if (!setup.options || rowsOf(setup).length === 0) return own;
   const biller = new Biller(todayOf(setup));
-  for (const { name, former, setup: stored } of setup.options) {
+  for (const { name, billedAs, former, setup: stored } of setup.options) {
     const whole = setupOfOption(biller.today, stored);
     if ('reason' in whole) own.unfit.push({ name, ...whole });
     else
@@ -223,7 +223,7 @@ export function* ownOptionsOf(setup: Scenario, cache = new PlayCache()): Work<Ow
         yield* withAllResults(
           // An earlier setup has the price that keeping it would have had.
           describedOption(
-            { key: ownKeyOf(name), kind: former ? 'former' : 'own', name },
+            { key: ownKeyOf(name), kind: former ? 'former' : 'own', name, billedAs },
             whole,
             former ? new Biller(whole) : biller,
           ),

@@ -16,14 +16,18 @@ export const COLUMN_NAMES = {
   stay: 'Stay on VMware',
 } as const;
 
-type Named = readonly { name: string }[];
+type Named = readonly Pick<StoredOption, 'name' | 'billedAs'>[];
+
+export const billedNameOf = ({ name, billedAs }: Named[number]): string => billedAs ?? name;
 
 export const optionNameProblem = (name: string, others: Named): string | null => {
   if (name.trim() === '') return 'An option needs a name.';
   if (name.length > MAX_OPTION_NAME)
     return `The name of an option can have up to ${MAX_OPTION_NAME} characters.`;
   const taken = [...Object.values(COLUMN_NAMES), ...others.map((it) => it.name)];
-  return taken.some((it) => nameKey(it) === nameKey(name)) ? `Another option is named ${name}.` : null;
+  if (taken.some((it) => nameKey(it) === nameKey(name))) return `Another option is named ${name}.`;
+  const renamed = others.find(({ billedAs }) => billedAs === name);
+  return renamed ? `${name} was the first name of ${renamed.name}. Choose another name.` : null;
 };
 
 export const freeOptionName = (wanted: string, others: Named = []): string => {
@@ -75,7 +79,10 @@ export const withOption = (
 ): Scenario => {
   const { options = [] } = datacenter;
   const at = options.findIndex(({ name }) => name === replaces);
-  const stored = option ? [{ ...option, setup: ownPartOf(option.setup) }] : [];
+  const first = at < 0 ? undefined : billedNameOf(options[at]);
+  const stored = option
+    ? [{ ...option, billedAs: first === option.name ? undefined : first, setup: ownPartOf(option.setup) }]
+    : [];
   const next = at < 0 ? [...options, ...stored] : options.toSpliced(at, 1, ...stored);
   const problem =
     option &&

@@ -30,6 +30,9 @@ const proposal = z.strictObject(shapeInFile(PROPOSAL_FIELDS)).meta({
 
 const option = z.strictObject({
   name: textSchema(MAX_OPTION_NAME),
+  billedAs: textSchema(MAX_OPTION_NAME)
+    .meta({ description: 'The name by which `proposal` refers to it; default: its name' })
+    .optional(),
   former: z
     .boolean()
     .meta({ description: 'It is the setup from before an option was built, and is never recommended' })

@@ -18,7 +18,7 @@ import {
   growthScaleOf,
 } from '../../domain/hosts/proposed-memory.ts';
 import { hardwareOffersFor } from '../../domain/new-datacenter/offers.ts';
-import { addReplicaHost, addScenarioSite } from './replicas.ts';
+import { addReplicaHost, addScenarioSite, hasController } from './replicas.ts';
 import { ADDED_CONTROLLERS } from '../../engine/build/servers.ts';
 import { moneyOf } from '../../domain/business-figures/figures.ts';
 
@@ -183,7 +183,15 @@ export const replicaSite: ScenarioEdit<Scenario> = (scenario, _, { original, kin
       : addScenarioSite(
           scenario,
           all.map(({ host }) => host),
-          { site: 'Replica site', directory: ADDED_CONTROLLERS.replicaSite },
+          {
+            site: 'Replica site',
+            directory: hasController(
+              all.map(({ vm }) => vm),
+              scenario,
+            )
+              ? null
+              : ADDED_CONTROLLERS.replicaSite,
+          },
         );
   const shares = sharesOf(all, Boolean(scenario.customers) || original.hosts.length > scenario.hosts.length);
   for (const { like, own } of shares) {

@@ -16,13 +16,13 @@ import { sumOf } from '../../../lib/format/numbers.ts';
 import { freeName } from '../../domain/setup/free-name.ts';
 
 /**
- * Returns a site for the copies of the hosts `from`, with links to their sites and a domain controller. That is the present
+ * Returns a site for the copies of the hosts `from`, with links to their sites and, if one is named, a domain controller. That is the present
  * site with the fastest link, or else a new one. A datacenter without sites becomes the first site.
  */
 export const addScenarioSite = (
   scenario: Scenario,
   from: readonly ScenarioHost[],
-  names: { first?: string | undefined; site: string; directory: string },
+  names: { first?: string | undefined; site: string; directory: string | null },
 ): string => {
   const [{ mbits, km }, firstSite] = [DEFAULT_SITE, names.first ?? DEFAULT_SITE.firstSite];
   const outside = (scenario.servers ??= [{ ...ELSEWHERE }]).filter(({ vm }) => vm === null);
@@ -52,12 +52,21 @@ export const addScenarioSite = (
       km,
     });
   // A domain controller without a site survives the loss of any site.
-  if (outside.every((it) => it.site !== undefined && it.site !== site)) {
+  if (names.directory !== null && outside.every((it) => it.site !== undefined && it.site !== site)) {
     const name = freeName(names.directory, [...scenario.hosts, ...scenario.servers]);
     scenario.servers.push({ name, roles: ['directory', 'dns'], site, vm: null, reachableAtMs: 0 });
   }
   return site;
 };
+
+/** A site that gets the replica of a domain controller needs none of its own. */
+export const hasController = (vms: readonly ScenarioVm[], { servers = [] }: Scenario): boolean =>
+  vms.some(
+    ({ name, app, state }) =>
+      state === 'running' &&
+      (app === 'domain-controller' ||
+        servers.some(({ vm, roles }) => vm === name && roles.includes('directory'))),
+  );
 
 /** The primary side accepts replicas too, because failback needs that (R-1800). */
 const prepareSenders = ({ clusters, hosts }: Scenario, vms: readonly ScenarioVm[]): void => {

@@ -94,7 +94,7 @@ const optionsSheet = ({ option, comparison }: ProposalProps): Sheet => {
   return {
     label: 'Options',
     headline: 'The options that we compared',
-    detail: `Each was played through the same six failures, and priced in the same way. This proposal is “${option.name}”.`,
+    detail: `Each was played through the same six failures. Prices are our estimates, unless an offer gives its own. This proposal is “${option.name}”.`,
     content: (
       <>
         <Grid

@@ -35,7 +35,7 @@ import { exceededLimitText, assumedLoadText } from '../limits.ts';
 import { poolCapacityText } from '../../../bill/worker/vsan-drives.ts';
 import { onLocalDisks } from '../../../../simulation/domain/import/findings.ts';
 import { VSPHERE_REPLICATION_SECONDS } from '../../../../simulation/replay/setup/platform.ts';
-import { SECOND } from '../../../../simulation/domain/units.ts';
+import { SECOND, MINUTE } from '../../../../simulation/domain/units.ts';
 
 type Text = (context: OptionContext) => string | false | undefined;
 
@@ -82,6 +82,10 @@ const linkText: Text = ({ setup, today }) => {
     link && `The link to ${away}, ${formatCount(link.mbits)} Mbit/s, can carry the changes of all machines.`
   );
 };
+
+const decisionText: Text = ({ setup, baseline }) =>
+  (setup.vms.some(({ replica }) => replica) || setup.arrays.some(({ replication }) => replication)) &&
+  `An administrator starts a failover to our copies within ${roundedTimeText(baseline.pricing.money.siteDecisionMinutes * MINUTE)}, also at night.`;
 
 const lineText: Text = ({ setup, today }) => {
   const cloud = storesOf(setup).find((it) => storeKindOf(it) === 'cloud' && !isStoreOf(today, it));
@@ -195,6 +199,7 @@ const withoutReplicaText = ({ setup: { vms }, today }: OptionContext): string | 
 /** The most important come first, because page 1 of the proposal has room for only a few. */
 const CONDITIONS: Text[] = [
   withoutReplicaText,
+  decisionText,
   (it) => isAssumed(it, 'missing-machines') && 'The machines that the files do not list need nothing more.',
   (it) =>
     it.baseline.isProposed &&

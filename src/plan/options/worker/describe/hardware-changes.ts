@@ -202,7 +202,13 @@ const ofRetired = ({ owned, reused, today, setup, baseline }: OptionContext): Op
   const stores = storesOf(today).filter((it) => !isStoreOf(setup, it));
   const hosts = today.hosts.filter(({ name }) => !reused.hosts.includes(name));
   const arrays = devicesOf(owned).flatMap(({ name }) => (name && !reused.arrays.includes(name) ? name : []));
-  const names = [...namesOf(hosts), ...arrays, ...namesOf(stores)];
+  const names = [
+    ...namesOf(hosts),
+    ...arrays,
+    ...stores.map(({ name }) =>
+      storesOf(setup).some((it) => it.name === name) ? `the present ${name}` : name,
+    ),
+  ];
   const isOld = hosts.some(({ name }) => baseline.writtenOff.has(name));
   return names.length > 0
     ? [

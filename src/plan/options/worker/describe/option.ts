@@ -13,7 +13,7 @@ import { type Work } from '../play-cache.ts';
 import { optionResultOf } from '../../model/row-cell.ts';
 import { columnOf } from '../../../../simulation/domain/failures/column.ts';
 
-type Heading = Pick<PlanOption, 'key' | 'kind' | 'name'>;
+type Heading = Pick<PlanOption, 'key' | 'kind' | 'name' | 'billedAs'>;
 
 /** Only what the user has asked to keep binds an option. A suggestion may keep more. */
 const breachesOf = ({ design, baseline, today, kept, moves, setup }: OptionContext): OptionBreach[] =>

@@ -35,6 +35,7 @@ export const spokenName = (row: string): string =>
   row === OTHER_MACHINES ? 'a machine without a service' : row === ALL_MACHINES ? 'a machine' : row;
 
 const ASSUMED_WAITS: ReadonlySet<Wait> = new Set([
+  'failover',
   'hardware',
   'equipment',
   'updates',

@@ -5,11 +5,13 @@ import { isPrivateText } from '../../../domain/setup/private-texts.ts';
 import type { Host } from '../../../domain/records/hardware.ts';
 import type { NeutralNames } from './names.ts';
 import { neutralSeed } from './seed.ts';
+import { LOCAL_DISKS } from '../../../domain/storage/local-disks.ts';
 
 /** The stem of a neutral name, by the field that holds the name, or by the parent of a `name` field. */
 const STEMS: Partial<Record<string, string>> = {
   affinityRule: 'Rule',
   antiAffinity: 'Class',
+  billedAs: 'Option',
   checkpoint: 'Checkpoint',
   contacts: 'Contact',
   disk: 'Disk',
@@ -58,7 +60,7 @@ const formsWith = (names: NeutralNames): Partial<Record<string, Replace>> => {
       return `198.${18 + (n >> 8)}.${n & 255}.${text.split('.')[3]}`;
     },
     mac: (text) => (GIVEN_MAC.test(text) ? text : macOf(mac(text))),
-    model: (text) => text && `Model ${model(text)}`,
+    model: (text) => (text === LOCAL_DISKS ? text : text && `Model ${model(text)}`),
     // Preserves the series, which decides where a running virtual machine can move (see `domain/hosts/processors.ts`).
     family: (text, cpu) => `Family ${family(text)} ${seriesOf(cpu as Host['cpu']) ?? ''}`.trim(),
     share: (text) => {

@@ -11,7 +11,7 @@ import type { Testbed } from '../../risks/worker/testbed.ts';
 import { isInService, oneNodeLess } from '../../../simulation/what-if/changes/one-node-less.ts';
 import { type WorkloadVm, spaceMB } from '../../bill/worker/machines.ts';
 import { exceededIn, usageOf } from './limits.ts';
-import { grownMachinesIn } from './growth.ts';
+import { grownMachinesIn, growthScaleIn } from './growth.ts';
 import { vsanHostMB } from '../../bill/worker/vsan-drives.ts';
 
 /**
@@ -48,6 +48,9 @@ type Need = {
   spares: number;
   minGB: number;
   minHosts: number;
+  /** The growth that the machines include, and whether a cluster with machines of its own gets no spare node. */
+  scale: number;
+  isBare: boolean;
 };
 
 const carries = (hosts: readonly ScenarioHost[], { machines, cluster, spares, minHosts }: Need): boolean => {
@@ -95,12 +98,16 @@ const shrunk = (original: Scenario, need: Need): Change[] => {
     name,
     ...(sites.length > 1 && { site }),
   }));
+  const rooms = file.hosts.map(({ ramMB }) => ramMB - HOST_RESERVE_MB).sort((a, b) => b - a);
   const changes: Change[] = [];
   while (
     round.every((change) => !oneNodeLess(cluster, file, { ...change, original })) &&
     [...bySite().values()].every((hosts) => carries(hosts.filter(isInService), ofSite))
   )
     changes.push(...round);
+  // Without a spare node, a cluster that still survives a failure today would only live off its room for growth.
+  const todayMB = sum(need.machines.map(({ ramMB }) => vmMemoryMB(ramMB / need.scale)));
+  if (need.isBare && sites.length === 1 && todayMB <= sum(rooms.slice(changes.length + 1))) return [];
   const needsWitness =
     changes.length > 0 && cluster.quorumModel === 'NM' && need.cluster.nodes.length - changes.length === 2;
   return needsWitness ? [...changes, { kind: 'witness', name }] : changes;
@@ -127,6 +134,8 @@ export const fewerHosts = (
       ? shrunk(file, {
           machines,
           cluster,
+          scale: growthScaleIn(world),
+          isBare: spares === 0 && own.length > 0,
           spares: own.length > 0 ? spares : 0,
           minGB: minGB?.get(cluster.name) ?? 0,
           minHosts:

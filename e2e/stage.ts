@@ -94,16 +94,18 @@ export class Stage {
 
   /** Text that is cut, or too small for the back row at 1280x720. */
   async faults(): Promise<string[]> {
-    const small = await this.screen
-      .locator('*')
-      .evaluateAll((all) =>
-        all
-          .filter(
-            (one) =>
-              one.textContent && parseFloat(getComputedStyle(one).fontSize) * one.currentCSSZoom < 17.99,
-          )
-          .map((one) => `small: ${one.textContent}`),
-      );
+    const small = await this.screen.locator('*').evaluateAll((all) =>
+      all
+        .filter((one) => {
+          const { fontSize } = getComputedStyle(one);
+          const frame = one.closest('.map-frame');
+          return (
+            one.textContent &&
+            parseFloat(fontSize) * Number(frame ? getComputedStyle(frame).scale : 1) < 17.99
+          );
+        })
+        .map((one) => `small: ${one.textContent}`),
+    );
     return [...small, ...(await layoutFaults(this.page))];
   }
 }

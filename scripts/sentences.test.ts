@@ -60,7 +60,6 @@ const EXCEPTIONS: Record<string, [why: string, ...searches: string[]]> = {
     String.raw`/^\$\w+ = (Read-Host '|Get-Credential$)/`,
   ],
   'powershell/view-script/script-text.ts': ['the syntax of PowerShell', "'$VMMServer ='"],
-  'present/views/picture/servers.ts': ['cut to one word where room is short', '/(?<!^No) .*/'],
   'present/views/stage.tsx': ['typography: lines break between sentences', String.raw`/(?<=^[^.]*\.) /`],
   'plan/import/inventory/convert/machines.ts': [
     'names in an export',

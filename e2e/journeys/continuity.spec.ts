@@ -2,18 +2,8 @@
 import { expect, test } from '@playwright/test';
 import { axeFindings } from '../axe.ts';
 import { Lab } from '../console.ts';
-import { settled } from '../layout.ts';
-import {
-  analyzed,
-  backToRisks,
-  chooseFailure,
-  chooseMore,
-  openRunbook,
-  riskCard,
-  riskTable,
-} from '../plan.ts';
+import { backToRisks, chooseFailure, openRunbook, riskCard, riskTable } from '../plan.ts';
 import { expectPaper, readyReport } from '../report.ts';
-import { Stage } from '../stage.ts';
 
 test('given the wholesaler, when its smallest fix is built, then ransomware has the way back that it promised', async ({
   page,
@@ -80,15 +70,4 @@ test('given the wholesaler, then its plan has six pages, and each beat of its ta
     await expectPaper(page, 6);
     await page.keyboard.press('Escape');
   });
-
-  await analyzed(page);
-  await chooseMore(page, 'Present this plan');
-  const stage = new Stage(page);
-  await expect(stage.sentence).toHaveText(/^We run 3\sservices/);
-  for (let beat = 2; beat <= 8; beat += 1) {
-    await stage.skip();
-    await settled(page);
-    expect.soft(await stage.faults(), `beat ${beat}`).toEqual([]);
-  }
-  await expect(stage.sentence).toHaveText('Only a real test can confirm these times.');
 });

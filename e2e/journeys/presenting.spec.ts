@@ -75,11 +75,11 @@ test('given a clicker, then it plays a story, answers a question, leaves the ope
 
     await lab.runFile(sample('reference'), 4_000);
     await stage.choose('An array');
-    await expect(stage.screen.getByRole('button', { name: /^Storage .*not responding/ })).toBeVisible();
+    await expect(stage.screen.getByRole('button', { name: /not responding$/ })).toBeVisible();
     await lab.advance(120_000);
     await expect(figures).toContainText(/\D0\s*of\s16 available/);
     await stage.choose('Carry out the plan');
-    await expect(stage.screen.getByRole('button', { name: /^Storage .*not responding/ })).toBeHidden();
+    await expect(stage.screen.getByRole('button', { name: /not responding$/ })).toBeHidden();
     await lab.advance(900_000);
     await expect(figures).toContainText(/16\s*of\s16 available/);
     await expect(stage.sentence).toContainText('works again');

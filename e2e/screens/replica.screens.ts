@@ -17,7 +17,7 @@ tour('replica: two sites, the loss of one, and the failover', async ({ page, lab
   await page.getByRole('img', { name: 'Replication to Site B, Normal' }).waitFor();
   await look('replica-overview');
   const stage = await Stage.open(page);
-  await stage.screen.getByText('Replication: Every 5 min').waitFor();
+  await stage.screen.getByText('Every 5 min').waitFor();
   await look('replica-stage');
   await stage.press('q');
   await lab.show('Risks');

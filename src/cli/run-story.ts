@@ -28,12 +28,16 @@ const closingLines = (insurance: Insurance): string[] => {
   ];
 };
 
-const boardLines = ({ insurance, board }: Pick<Scene, 'insurance' | 'board'>): string[] => {
+const boardLines = ({
+  insurance,
+  sideBoard,
+  board = sideBoard,
+}: Pick<Scene, 'insurance' | 'board' | 'sideBoard'>): string[] => {
   if (!board) return insurance ? closingLines(insurance) : [];
   const { sums = [], columns, rows } = board;
   return [
     ...sums.map(({ label, value }) => `${label}: ${value}`),
-    ...(columns ? [columns.join(' | ')] : []),
+    ...(columns ? [columns.map((it) => (typeof it === 'string' ? it : it.label)).join(' | ')] : []),
     ...rows.map(
       ({ label, detail, cells }) =>
         `${label}: ${cells.map(({ value }) => value).join(' | ') || (detail ?? '')}`,

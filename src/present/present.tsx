@@ -73,7 +73,7 @@ export function Present({ files, stories = ALL_STORIES, onWatched, onLearn, ...p
   }, []);
   const worstParts = useWorstParts();
   const store = useStore();
-  const hasStory = () => isStoryAddress() || Boolean(props.decision ?? props.continuity);
+  const hasStory = () => isStoryAddress() || Boolean(props.decision);
   // Closes the stage, which would cover the banner of an internal error. A story plays its own datacenter, and continues.
   const onStopped = useEffectEvent(() => {
     if (!hasStory()) props.onClose();

@@ -1,5 +1,4 @@
 /** Loads or writes a story, and plays it. Errors have a message for the presenter. */
-import type { PlayedTable } from '../plan/risks/model/table/to-present.ts';
 import type { DecisionToPresent } from '../plan/options/model/to-present.ts';
 import type { PlayedStory, PresenterMoney } from '../simulation/domain/replay/story.ts';
 import type { Scenario } from '../simulation/domain/scenario.ts';
@@ -127,22 +126,6 @@ const ofDecision = async (request: DecisionToPresent, watch?: StoryWatch): Promi
   return inOneFile(await askStory('decisionStory', [request], { signal: watch?.signal }));
 };
 
-const ofContinuity = async ({ table, setup }: PlayedTable, watch?: StoryWatch): Promise<StoryFiles> => {
-  const [{ worstDisasterOf }, { askTable }] = await Promise.all([
-    import('../plan/risks/model/table/rows.ts'),
-    import('../plan/risks/worker/table/client.ts'),
-  ]);
-  const [worst, until] = [worstDisasterOf(table), { signal: watch?.signal }];
-  if (!worst) throw new Error('A talk about continuity needs services. Add them under File, Setup.');
-  const { strike, purchase } = worst;
-  watch?.onProgress({ fraction: 0.1, text: 'Rehearsing the disaster…' });
-  const [today, bought = null] = await Promise.all(
-    [setup, ...(purchase ? [purchase.setup] : [])].map((it) => askTable('fileOf', [it, strike], until)),
-  );
-  watch?.onProgress({ fraction: 0.7, text: 'Writing the talk…' });
-  return inOneFile(await askStory('continuityStory', [table, strike, today, bought], until));
-};
-
 const ofApp = async (id: string): Promise<StoryFiles> => {
   const story = await downloadJson(`./stories/${id}/story.json`);
   const names = await askStory('namesIn', [story]);
@@ -166,8 +149,7 @@ const ofChosen = async (chosen: readonly File[]): Promise<StoryFiles> => {
 
 const filesOf = (source: StorySource, watch?: StoryWatch): Promise<StoryFiles> => {
   if (typeof source === 'string') return ofApp(source);
-  if ('decision' in source) return ofDecision(source, watch);
-  return 'table' in source ? ofContinuity(source, watch) : ofChosen(source);
+  return 'decision' in source ? ofDecision(source, watch) : ofChosen(source);
 };
 
 /** Rejects once the signal of `watch` aborts. */

@@ -41,7 +41,6 @@ export function Risks({
   onOpen,
   onCompare,
   onAgenda,
-  onPresent,
 }: ViewContext<PlanDialog>) {
   const onImportAgain = () => onOpen({ kind: 'import', isAgain: true });
   return (
@@ -58,7 +57,7 @@ export function Risks({
         validation={<Validation goTo={goTo} onShow={(practice) => onCompare({ practice })} isShort />}
         onReport={() => onPrint('continuity')}
         onSetup={(start) => onOpen({ kind: 'setup', ...start })}
-        onPresent={(continuity) => onPresent({ continuity })}
+
         onImport={onImportAgain}
       />
     </EnterBackups>

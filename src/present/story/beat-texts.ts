@@ -5,7 +5,8 @@ const partsThatFit = (parts: readonly string[], separator: string, max: number):
   parts.filter((_, i) => parts.slice(0, i + 1).join(separator).length <= max);
 
 /** The limits of the format. */
-export const [MAX_TITLE, MAX_SENTENCE] = [60, 60];
+export const MAX_TITLE = 60;
+const MAX_SENTENCE = 60;
 const MAX_NOTES = 1_000;
 
 /** Notes from whole sentences. They may have the user's names, in which a brace must not begin a figure. */
@@ -18,3 +19,7 @@ export const notes = (...parts: (string | false | null | undefined)[]): string =
 
 export const fixed = (figures: Record<string, string | false | null>) =>
   Object.entries(figures).flatMap(([label, value]) => (value ? { label, value, fixed: true } : []));
+
+/** Returns the first sentence that fits a line. The last one must, so it has no names. */
+export const fittingSentence = (...texts: string[]): string =>
+  (texts.find(({ length }) => length <= MAX_SENTENCE) ?? texts.at(-1)!).replaceAll('{', '{{}');

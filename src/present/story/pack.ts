@@ -41,8 +41,8 @@ const namesIn = (story: StoryFile, scenarios: readonly Scenario[]) => {
 };
 
 /** The fields of a story that have words of its format, and those that name objects. All others are prose. */
-const KEYWORDS = new Set(['format', 'board', 'pace', 'rival', 'currency']);
-const NAMING = new Set(['of', 'hosts', 'connect', 'until', 'expect']);
+const KEYWORDS = new Set(['format', 'board', 'pace', 'rival', 'currency', 'verdict', 'failure', 'look']);
+const NAMING = new Set(['of', 'hosts', 'connect', 'added', 'until', 'expect']);
 
 const withNeutralNames = (
   written: StoryInput,

@@ -39,7 +39,7 @@ export const barsOf = (
 /** `played` has the outages that the scene names. */
 export type StagedScene = WrittenScene & Pick<StoryFile, 'comparison'> & { played: PlayedOutage[] };
 
-type Shown = Pick<Scene, 'plan' | 'board' | 'insurance'> & { finding?: string };
+type Shown = Pick<Scene, 'plan' | 'board' | 'sideBoard' | 'insurance'> & { finding?: string };
 
 const NO_MACHINES = { finding: 'There are no virtual machines to compare.' };
 
@@ -74,9 +74,9 @@ export const boardWithFindingOf = (
   if (table) {
     const rows = table.rows.map(({ values, ...row }) => ({
       ...row,
-      cells: values.map((value) => ({ value })),
+      cells: values.map((value) => (typeof value === 'string' ? { value } : value)),
     }));
-    return { board: { ...table, rows } };
+    return { [table.beside ? 'sideBoard' : 'board']: { ...table, rows } };
   }
   const name = board ?? (detail === 'plan' && 'breakEven');
   if (!name) return {};

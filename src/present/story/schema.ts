@@ -2,7 +2,7 @@
 import { MAX_SPEED } from '../../simulation/domain/film/pace.ts';
 import { z } from 'zod';
 import { DESIGN_KEYS } from '../../simulation/domain/business-figures/designs.ts';
-import { BOARD_NAMES, DETAILS } from '../../simulation/domain/replay/story.ts';
+import { BOARD_NAMES, DETAILS, CELL_VERDICTS, ROW_LOOKS } from '../../simulation/domain/replay/story.ts';
 import { condition, expectation } from '../../simulation/scenario/schema/condition-schema.ts';
 import {
   duration,
@@ -16,6 +16,7 @@ import { STORY_FORMAT } from '../../simulation/scenario/file-kind.ts';
 import { LIMITS } from '../../simulation/scenario/limits.ts';
 import { amountsPerHour } from '../../simulation/scenario/schema/money-schema.ts';
 import { timedAction } from '../../simulation/scenario/schema/action-schema.ts';
+import { FAILURE_KINDS } from '../../simulation/domain/failures/strike.ts';
 
 const textField = (max: number, description: string) =>
   textSchema(max)
@@ -40,6 +41,9 @@ const camera = z.strictObject({
   connect: name
     .optional()
     .meta({ description: 'A virtual machine whose screen, uptime and ping are shown beside the picture' }),
+  added: listSchema(name, 5_000).optional().meta({
+    description: 'The hosts, arrays and stores that are drawn as new, and the machines whose replicas are',
+  }),
 });
 
 const figure = z.strictObject({
@@ -55,10 +59,24 @@ const sum = z.strictObject({
   detail: textField(60, 'A line below it').optional(),
 });
 
+const cell = z.strictObject({
+  value: textField(60, 'The text of the cell'),
+  detail: textField(60, 'A smaller text beside it').optional(),
+  verdict: oneOf(CELL_VERDICTS).optional().meta({ description: 'Gives the cell a sign and a color' }),
+});
+
+const column = z.strictObject({
+  label: textField(30, 'The heading of the column'),
+  detail: textField(80, 'A line below it').optional(),
+  proposed: z.boolean().optional().meta({ description: 'The column has a frame' }),
+});
+
 const row = z.strictObject({
   label: textField(40, 'The subject of the row'),
   detail: textField(400, 'A text about it').optional(),
-  values: listSchema(textField(60, 'The text of a cell'), 4)
+  failure: oneOf(FAILURE_KINDS).optional().meta({ description: 'The label gets the icon of this failure' }),
+  look: oneOf(ROW_LOOKS).optional().meta({ description: 'The row steps back, or has large figures' }),
+  values: listSchema(z.union([textField(60, 'The text of a cell'), cell]), 4)
     .default([])
     .meta({ description: 'One for each of the "columns"' }),
 });
@@ -66,9 +84,12 @@ const row = z.strictObject({
 const table = z.strictObject({
   heading: textField(200, 'A line above the table').optional(),
   sums: listSchema(sum, 3).optional().meta({ description: 'Large amounts above the rows' }),
-  columns: listSchema(textField(30, 'The heading of a column'), 4, 1).optional(),
+  columns: listSchema(z.union([textField(30, 'The heading of a column'), column]), 4, 1).optional(),
   rows: listSchema(row, 9, 1),
   note: textField(300, 'What the table rests on').optional(),
+  beside: z.boolean().optional().meta({
+    description: 'A table of one column stands beside the picture, with its sums and its note below it',
+  }),
 });
 
 const fileName = textSchema(100).regex(/^[^/\\\p{Cc}]+$/u, {
@@ -176,8 +197,7 @@ export const storyFile = z.strictObject({
   shows: textField(200, 'What the audience learns').optional(),
   datacenter: fileName.default('datacenter.json'),
   memory: z.boolean().optional().meta({
-    description:
-      'For a story about memory: each virtual machine is drawn as large as its memory, and no people are drawn',
+    description: 'For a story about memory: each host shows how much of it is in use',
   }),
   plain: z.boolean().optional().meta({
     description:

@@ -1,6 +1,5 @@
 /** All that takes time in preparing a story, for a worker. */
 import type { PlayedStory, PresenterMoney } from '../../simulation/domain/replay/story.ts';
-import { continuityStory } from './continuity/write.ts';
 import { packedStory, type StoryFiles } from './pack.ts';
 import { datacenterFilesOf, openByBeats, type OpenStoryResult, readStory } from './open.ts';
 import { createSeekableRun } from './seekable-run.ts';
@@ -28,7 +27,6 @@ export const storyTasks = {
       : [];
   },
   decisionStory,
-  continuityStory,
   packed: packedStory,
   /** Yields the story as far as it is played: after its first beat, and then from time to time. */
   *play({ story, datacenter, others }: StoryFiles, money: PresenterMoney) {

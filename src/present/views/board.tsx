@@ -1,6 +1,7 @@
 /** A board of figures that the stage shows instead of the datacenter. All its bars share one scale. */
 import type { Board, BoardCell } from '../../simulation/domain/replay/story.ts';
 import { Bar } from '../../console/ui/controls/bar.tsx';
+import { hasVerdicts, VerdictBoard, columnOf } from './verdict-board.tsx';
 import './board.css';
 
 /** The smallest fraction of a bar that is still visible. */
@@ -38,7 +39,7 @@ function Table({ rows, columns, max }: Pick<Board, 'rows' | 'columns'> & { max: 
             <td aria-label="Subject" />
             {columns.map((column, i) => (
               <th key={i} scope="col" data-bar={rows[0].cells[i].amount !== undefined || undefined}>
-                {column}
+                {columnOf(column).label}
               </th>
             ))}
           </tr>
@@ -94,7 +95,9 @@ function List({ rows }: Pick<Board, 'rows'>) {
   );
 }
 
-export function StageBoard({ board: { heading, sums, columns, rows, note } }: { board: Board }) {
+export function StageBoard({ board }: { board: Board }) {
+  const { heading, sums, columns, rows, note } = board;
+  if (hasVerdicts(board)) return <VerdictBoard board={board} />;
   const maxAmount = Math.max(1, ...rows.flatMap(({ cells }) => cells.map(({ amount = 0 }) => amount)));
   return (
     <div className="stage-board" data-dense={rows.length > 4 || undefined}>

@@ -2,7 +2,7 @@
 import type { PlayedStory, Scene } from '../../simulation/domain/replay/story.ts';
 import type { withStore } from '../../console/store/compare/seekable-run-store.ts';
 import { framing } from './picture/framing.ts';
-import type { DesignServices } from './picture/panel.ts';
+import type { DesignServices } from './picture/view.ts';
 
 /** Returns undefined if the story is about one design, or if the scene has a board in place of the picture. */
 export const designsIn = (

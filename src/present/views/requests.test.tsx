@@ -9,6 +9,7 @@ import { NoticesProvider, useNotify } from '../../console/ui/layout/notices.tsx'
 import { openConsole } from '../../console/features/faults/testing/console.tsx';
 import { Presentation } from './presentation.tsx';
 import type { StoryLibrary } from './use-story.ts';
+import { withPanes } from '../../console/features/map/testing/drawn.tsx';
 
 const unused = () => Promise.reject(new Error('not part of these tests'));
 const library: StoryLibrary = {
@@ -57,6 +58,8 @@ const request = async (name: string) => {
   await act(async () => click(name === 'Repair everything' ? 'Bring back' : 'Break', name, 'region'));
 };
 
+withPanes();
+
 describe('a request from the audience', () => {
   it('given a connected machine, when the presenter types keys of the stage, then they go into its note', async () => {
     const { engine } = opened();
@@ -73,8 +76,8 @@ describe('a request from the audience', () => {
   it.each([
     [/^NODE2/, 'nodePowerLoss'],
 
-    [/^Network Public/, 'networkDown'],
-    [/^Storage/, 'arrayDown'],
+    [/^Networks of/, 'networkDown'],
+    [/^MD3000i/, 'arrayDown'],
     [/^Witness/, 'lunLost'],
   ] as const)('given a click on %s, then its card injects %s, and then repairs it', async (name, kind) => {
     const { faults } = opened();
@@ -112,7 +115,7 @@ describe('a request from the audience', () => {
     opened();
     press('ArrowRight');
     const host = document.activeElement!;
-    expect(host.getAttribute('aria-label')).toMatch(/^NODE1/);
+    expect(host.getAttribute('title')).toMatch(/^NODE1/);
     fireEvent.click(host);
     press('Escape');
     expect(screen.queryByRole('toolbar', { name: /^Card of/ })).toBeNull();

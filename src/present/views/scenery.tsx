@@ -9,10 +9,11 @@ import { StageBoard } from './board.tsx';
 import { ClosingBoard } from './closing/board.tsx';
 import { EVERYTHING } from './picture/framing.ts';
 import { StagePicture } from './picture/picture.tsx';
-import type { PickedTarget } from './picture/target-buttons.tsx';
+import type { PickedTarget } from './picture/picture.tsx';
 import { TimeLineChart } from './picture/time-line.tsx';
 import { WithConnect } from './stage-connect.tsx';
 import type { TalkPosition } from './talk.ts';
+import { SideBoard } from './verdict-board.tsx';
 
 type SceneryProps = {
   position: TalkPosition | null;
@@ -35,6 +36,13 @@ const boardAt = (board: Board, { scene, at, figures }: TalkPosition): Board => {
   return { ...board, rows };
 };
 
+const insteadOfPicture = (position: TalkPosition, onHour: SceneryProps['onHour']) => {
+  const { board, insurance, timeLine, to } = position.scene;
+  if (board) return <StageBoard board={boardAt(board, position)} />;
+  if (insurance) return <ClosingBoard insurance={insurance} hour={position.hour} onHour={onHour} />;
+  return timeLine && position.at >= to && <TimeLineChart line={timeLine} />;
+};
+
 export function Scenery({ position, work, selected, onPick, onHour }: SceneryProps) {
   const services = useStableValue((position ? position.work : work)?.services);
   const designs = useStableValue(position?.designs);
@@ -43,11 +51,8 @@ export function Scenery({ position, work, selected, onPick, onHour }: SceneryPro
   const lastFaultAt = useDatacenter(
     ({ events }) => events.findLast(({ kind }) => kind === 'faultInjected')?.at ?? 0,
   );
-  if (position?.scene.board) return <StageBoard board={boardAt(position.scene.board, position)} />;
-  if (position?.scene.insurance)
-    return <ClosingBoard insurance={position.scene.insurance} hour={position.hour} onHour={onHour} />;
-  if (position?.scene.timeLine && position.at >= position.scene.to)
-    return <TimeLineChart line={position.scene.timeLine} />;
+  const instead = position && insteadOfPicture(position, onHour);
+  if (instead) return instead;
   // A story highlights what followed its latest action. The live stage omits moves before the latest fault, which would
   // look like its result.
   const newsSince = position
@@ -67,6 +72,7 @@ export function Scenery({ position, work, selected, onPick, onHour }: SceneryPro
         speed={position?.speed}
         onPick={onPick}
       />
+      {position?.scene.sideBoard && <SideBoard board={position.scene.sideBoard} />}
     </WithConnect>
   );
 }

@@ -10,15 +10,18 @@ import { Scenery } from './scenery.tsx';
 import { Talk } from './talk.ts';
 import { claimsOf } from './testing/claims.ts';
 import { Seen } from './testing/seen.ts';
+import { withPanes } from '../../console/features/map/testing/drawn.tsx';
 
 const TICK_MS = 1_500;
 
 afterEach(cleanup);
+withPanes();
 
 const stageOf = (talk: Talk) => {
   const position = talk.position.getState();
   return (
     <DatacenterProvider store={position.seekableRun.store}>
+      <style>{'.map-pane, .stage-picture { font-size: 12px }'}</style>
       <StageFigures figures={position.figures} />
       <Scenery position={position} selected={null} onPick={() => {}} />
     </DatacenterProvider>
@@ -75,7 +78,7 @@ describe('the sentences of the stories', () => {
     const talk = new Talk(played('a-dead-node'), createSeekableRun);
     talk.showAt(2);
     const moving = new Seen(render(stageOf(talk)).container).all('[data-kind=vm][data-state=moving]');
-    expect(moving.map((tile) => tile.querySelector('b') !== null)).toEqual([true, true, true, true]);
+    expect(moving.map((tile) => tile.matches('.map-tile'))).toEqual([true, true, true, true]);
   });
 
   it('given a sentence that the picture does not show, or that names something new, then that is found', () => {

@@ -6,9 +6,9 @@ import { played as playedAnew } from '../story/testing/files.ts';
 import { createSeekableRun } from '../story/seekable-run.ts';
 import { amountGroups } from './amount-groups.ts';
 import { leadingInStory } from './leading-figures.ts';
-import { drawingOf, WIDE } from './picture/drawing.ts';
 import { isClosing, Talk } from './talk.ts';
 import { eachNth } from '../../testing/sample-size.ts';
+import { stagePanelsOf } from './picture/panels.ts';
 
 const TICK_MS = 250;
 
@@ -21,17 +21,16 @@ const pictureOf = (talk: Talk): string => {
     scene,
     figures,
   } = talk.position.getState();
-  const instant = { state: store.getState(), outage: null, voters: [] };
-  const { panels } = drawingOf(
-    instant,
-    { camera: scene.camera, selected: null, isLive: false, newsSince: 0 },
-    WIDE,
-  );
+  const view = { camera: scene.camera, selected: null, isLive: false, newsSince: 0 };
   const shown = [
-    panels.map(({ servers, chips }) => [servers, chips]),
+    stagePanelsOf({ state: store.getState(), outage: null }, view).map(({ rows, notes, journeys }) => [
+      rows,
+      notes,
+      journeys,
+    ]),
     [...figures, ...leadingInStory(talk.position.getState())].map(({ value }) => value),
   ];
-  return JSON.stringify(shown, (key, value: unknown) => (key === 'vm' ? undefined : value));
+  return JSON.stringify(shown);
 };
 
 /** Plays the beat to its end, and returns the speed of each tick and the picture of each nth. */

@@ -13,7 +13,7 @@ import { withStore, type CreateSeekableRun } from '../../console/store/compare/s
 import { countersOf, type Counter } from './counters.ts';
 import { designsIn } from './designs.ts';
 import { filmLegIn, SENTENCE_MS, nextTimeOf } from './pace.ts';
-import type { DesignServices } from './picture/panel.ts';
+import type { DesignServices } from './picture/view.ts';
 
 type Shown = {
   beat: number;
@@ -207,6 +207,7 @@ export class Talk {
       figures: [],
       plan: undefined,
       board: undefined,
+      sideBoard: undefined,
       insurance: undefined,
       timeLine: undefined,
     };

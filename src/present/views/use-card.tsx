@@ -16,7 +16,7 @@ import type { Action } from '../../console/ui/menus/action.ts';
 import { useChecked } from '../../console/ui/menus/checked.ts';
 import { FailoverCard } from './failover-card.tsx';
 import { EVERYTHING, framing } from './picture/framing.ts';
-import type { PickedTarget } from './picture/target-buttons.tsx';
+import type { PickedTarget } from './picture/picture.tsx';
 import type { PresenterCommand } from './use-commands.ts';
 import type { PresentationState } from './use-presentation.ts';
 
@@ -60,7 +60,7 @@ export const useCard = (
     const card = cardOf(tables, picked.id);
     if (!card) return;
     // The selection decides which of many clusters is shown, and only hosts and machines belong to exactly one.
-    if (picked.kind === 'host' || picked.kind === 'vm') select(picked.id);
+    if (lookUpId(tables.hosts, picked.id) ?? lookUpId(tables.vms, picked.id)) select(picked.id);
     const base = {
       id: picked.button,
       at: picked.at,

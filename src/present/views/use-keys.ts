@@ -38,9 +38,9 @@ const isTakenBy = (event: KeyboardEvent): boolean =>
 
 /** In the open datacenter, the first arrow key moves the focus into the picture, which then handles arrow keys itself. */
 const enterPicture = (event: KeyboardEvent, screen: Window): void => {
-  if (isIn(event, '.stage-targets button, .picture-card')) return;
+  if (isIn(event, '.stage .map-stage button, .picture-card')) return;
   event.preventDefault();
-  screen.document.querySelector<HTMLElement>('.stage-targets [tabindex="0"]')?.focus();
+  screen.document.querySelector<HTMLElement>('.stage .map-stage [tabindex="0"]')?.focus();
 };
 
 /** The questions of a story get their numbers only when all its beats are prepared. */
@@ -103,7 +103,8 @@ export const useKeys = (
       isIn(event, '.stage-desk') ||
       (!isIn(event, 'input, select, textarea, [role=menu]') &&
         (cover === 'menu' || IN_CONSOLE.has(event.key)));
-    if (hasModifier || !isOurs || (event.key === ' ' && isIn(event, 'button:not(.stage-targets *)'))) return;
+    if (hasModifier || !isOurs || (event.key === ' ' && isIn(event, 'button:not(.stage .map-stage *)')))
+      return;
     const key = SAME[event.key] ?? (event.key.length === 1 ? event.key.toUpperCase() : event.key);
     const act = actOf(key, show, commands, menu);
     if (!act) return;

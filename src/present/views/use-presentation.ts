@@ -1,5 +1,4 @@
 /** The presentation state that the stage and the presenter's desk share. */
-import type { PlayedTable } from '../../plan/risks/model/table/to-present.ts';
 import { useEffect, useEffectEvent, useState, useSyncExternalStore } from 'react';
 import { useStore as useValue } from 'zustand';
 import type { DecisionToPresent } from '../../plan/options/model/to-present.ts';
@@ -23,8 +22,6 @@ export type PresentationProps = {
   offersStories?: boolean;
   /** Starts with the talk about this decision. */
   decision?: DecisionToPresent | undefined;
-  /** Starts with the talk about this continuity plan. */
-  continuity?: PlayedTable | undefined;
   onClose: () => void;
 };
 
@@ -86,7 +83,6 @@ export const usePresentation = ({
   selected: inConsole,
   offersStories,
   decision,
-  continuity,
   onClose,
 }: PresentationProps) => {
   const { cover, setCover, isOpening } = useCover(offersStories);
@@ -98,8 +94,7 @@ export const usePresentation = ({
     setProblem(message);
     setCover('menu');
   };
-  const written = decision ?? continuity;
-  const isAwaited = Boolean(written) || library.stories.some(({ id }) => id === storyInAddress());
+  const isAwaited = Boolean(decision) || library.stories.some(({ id }) => id === storyInAddress());
   const story = useStory(library, { isAwaited, onLoading: () => setCover(null), onMistake: showProblem });
   const { talk } = story;
   const position = useSyncExternalStore(
@@ -147,7 +142,7 @@ export const usePresentation = ({
   /** Runs a command. The menu stays open until it succeeds, and shows the error if it fails. */
   const attempt = (work: () => unknown): void =>
     void new Promise((done) => done(work())).then(() => setCover(null), showProblem);
-  const presentWritten = useEffectEvent(() => written && attempt(() => story.open(written)));
+  const presentWritten = useEffectEvent(() => decision && attempt(() => story.open(decision)));
   useEffect(() => presentWritten(), []);
   // The stage hides the console's notices, so its footer says why the presenter's action was refused.
   const [refusal, setRefusal] = useState<string | null>(null);

@@ -1,5 +1,4 @@
 /** The story that was opened last. It is kept while the stage shows the open datacenter, or is closed. */
-import type { PlayedTable } from '../../plan/risks/model/table/to-present.ts';
 import { useEffect, useRef, useState, type ComponentType } from 'react';
 import { create } from 'zustand';
 import type { DecisionToPresent } from '../../plan/options/model/to-present.ts';
@@ -49,7 +48,7 @@ export type OpenedStory = StoryPreparation & {
 };
 
 /** The id of a listed story, the files of another one, or a result of Plan that a story is written about. */
-export type StorySource = string | readonly File[] | DecisionToPresent | PlayedTable;
+export type StorySource = string | readonly File[] | DecisionToPresent;
 
 export type StoryProgress = { fraction: number; text: string };
 export type StoryWatch = { signal: AbortSignal; onProgress: (progress: StoryProgress) => void };

@@ -16,12 +16,12 @@ const TILE = { padding: 14, narrow: 120, narrowPadding: 8, shape: 15, person: 11
 
 export const useServiceTiles = (
   services: readonly UsedService[],
-  { count, isPlain }: TileLayout,
+  { count, isPlain, isBare }: TileLayout,
 ): ServiceTile[] =>
   useDerived(
     useMemo(
-      () => stableValue((state) => serviceTilesOf(services, state, { count, isPlain })),
-      [services, count, isPlain],
+      () => stableValue((state) => serviceTilesOf(services, state, { count, isPlain, isBare })),
+      [services, count, isPlain, isBare],
     ),
   );
 
@@ -51,7 +51,11 @@ function TileFace({ tile, width, measure }: { tile: ServiceTile; width: number; 
   const { title, others, tone, people, waiting, counts, notes } = tile;
   const shape = tone === 'warning' ? 'warning' : tone === 'good' && 'check';
   const inside = width - (width < TILE.narrow ? TILE.narrowPadding : TILE.padding);
-  const note = notes.find((text) => measure(text, false) <= inside - (shape ? TILE.shape : 0));
+  // The color of a tile tells its state, so a long name takes the line of the note.
+  const isLong = title.includes(' ') && measure(title, true) * 1.04 > inside;
+  const note = isLong
+    ? undefined
+    : notes.find((text) => measure(text, false) <= inside - (shape ? TILE.shape : 0));
   const spare = (text: string) => inside - measure(text, waiting > 0) - people * TILE.minPerson;
   const count = counts.find((text) => spare(text) >= 0) ?? counts.at(-1);
   // A bare number needs the hourglass to show that these users are waiting.
@@ -64,7 +68,7 @@ function TileFace({ tile, width, measure }: { tile: ServiceTile; width: number; 
         {count && <span>{count}</span>}
       </TilePeople>
       <span className="flow-tile" data-may-cut>
-        <span className="flow-title">
+        <span className="flow-title" data-long={isLong || undefined}>
           <b>{title}</b>
           {others > 0 && measure(title + more, true) + 6 <= inside && <span>{more}</span>}
         </span>

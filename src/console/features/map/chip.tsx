@@ -5,8 +5,9 @@ import { cssPositionOf, rightOf, type Box, type Point } from '../../view-models/
 import { partAttributes, TONES, type PicturePart } from '../../view-models/picture/part-state.ts';
 import { partTextsOf, type PlacedLabel } from './drawing/labels.ts';
 import { classes, Thing } from './thing.tsx';
+import { Shape } from '../../components/picture/shape.tsx';
 
-type ChipProps = Pick<PlacedLabel, 'part' | 'use'> & {
+type ChipProps = Pick<PlacedLabel, 'part' | 'use' | 'tone'> & {
   text?: string;
   /** A second line. */
   below?: string | undefined;
@@ -22,13 +23,19 @@ const labelOf = (part: PicturePart): string => {
   return `${PREFIXES[kind] ?? ''}${name}${word && (kind === 'tie' ? ': ' : ', ')}${word}`;
 };
 
-export function Chip({ part, use, text = partTextsOf(part)[0], below, className, style }: ChipProps) {
+export function Chip({ part, use, tone, text = partTextsOf(part)[0], below, className, style }: ChipProps) {
   const { id, kind, state } = part;
-  const all = classes('map-chip', `map-${TONES[state]}`, text === '' && 'map-icon-only', className);
+  const all = classes('map-chip', `map-${tone ?? TONES[state]}`, text === '' && 'map-icon-only', className);
   const face = (
     <>
       {below === undefined &&
-        (state === 'fine' ? <Glyph kind={kind} size={14} /> : <StateShape state={state} size={14} />)}
+        (tone ? (
+          <Shape tone={tone} size={14} />
+        ) : state === 'fine' ? (
+          <Glyph kind={kind} size={14} />
+        ) : (
+          <StateShape state={state} size={14} />
+        ))}
       {text !== '' && (
         <span className="map-name" translate={text === part.name ? 'no' : undefined} data-may-cut>
           {text}
@@ -64,6 +71,7 @@ export function PlacedChip({ label, origin, ...props }: PlacedProps) {
       {...props}
       part={label.part}
       use={label.use}
+      tone={label.tone}
       text={label.text}
       style={cssPositionOf(label, origin)}
     />
@@ -79,7 +87,7 @@ export function HeadingChip({ label, box, origin, className, children }: Heading
       className="map-heading"
       style={cssPositionOf({ ...box, x: label.x, w: rightOf(box) - label.x }, origin)}
     >
-      <Chip part={label.part} text={label.text} className={className} />
+      <Chip part={label.part} tone={label.tone} text={label.text} className={className} />
       {children}
     </div>
   );

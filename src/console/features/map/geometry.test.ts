@@ -14,8 +14,9 @@ import { sampleSize } from '../../../testing/sample-size.ts';
 import { flowOf } from '../../view-models/flow/flow.ts';
 import { serviceTilesOf } from '../../view-models/flow/service-tiles.ts';
 import { consoleOf } from '../../view-models/testing/datacenter.ts';
-import { faultIn } from '../../view-models/testing/faults.ts';
 import { mapOf } from './testing/geometry.ts';
+import { COMPANIES, withFault } from './testing/companies.ts';
+import { same } from '../../../lib/same.ts';
 
 /** The smallest layout, and the panes of windows from 390 to 2560 px wide, in the pixels of the layout. */
 const SIZES = [
@@ -54,6 +55,7 @@ const BUNDLED = ['datacenters', 'lessons', 'stories'].flatMap((folder) =>
 );
 
 const SEEDED = [
+  ...COMPANIES,
   ...Array.from(
     { length: 15 },
     (_, i) => [`${i + 1} hosts`, datacenter({ nodes: i + 1, vmsPerNode: 1 + ((5 * i) % 9) })] as const,
@@ -66,21 +68,9 @@ const SEEDED = [
 
 const pictureOf = (engine: Engine) => mapOf(consoleOf(engine).state(), answer(engine, 'work', {}).services);
 
-/** Returns a copy with the fault, or null if the datacenter has nothing that the fault could hit. */
-const withFault = (healthy: Engine, kind: FaultKind): Engine | null => {
-  const engine = fork(healthy);
-  let fault;
-  try {
-    fault = faultIn({ engine }, kind);
-  } catch {
-    return null;
-  }
-  return engine.order('injectFault', { fault }).ok ? engine : null;
-};
-
 /** Each datacenter gets the largest failures, and its own share of the other kinds. */
 const kindsFor = (index: number): FaultKind[] => {
-  const largest: FaultKind[] = ['nodePowerLoss', 'siteLoss'];
+  const largest: FaultKind[] = ['nodePowerLoss', 'siteLoss', 'ransomwareAttack'];
   return [...new Set([...largest, ...shareOf(FAULT_KINDS, 40, index)])];
 };
 
@@ -107,7 +97,9 @@ it.each([...BUNDLED, ...SEEDED].map((one, i) => [...one, i] as const))(
       for (const seconds of shareOf(SECONDS, 4, index + drawn)) {
         engine.runUntil(healthy.world.now + seconds * SECOND);
         const picture = pictureOf(engine)!;
-        expect(picture.structure, `${kind} after ${seconds} s`).toEqual(calm.structure);
+        // A disaster brings the assumed stores into view.
+        if (Object.keys(engine.world.disasters).length === 0 && !same(picture.structure, calm.structure))
+          found.push(`${kind} after ${seconds} s: the layout has changed`);
         found.push(...faultsIn(picture, `${kind} after ${seconds} s`));
       }
     }

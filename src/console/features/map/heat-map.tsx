@@ -112,7 +112,7 @@ function Boxes({ frames, measure, work, stores = [] }: HeatMapProps) {
             <Chip key={part.id} part={part} />
           ))}
           {stores.map(({ id }) => (
-            <Store key={id} id={id} measure={measure} />
+            <Store key={id} id={id} />
           ))}
         </div>
       )}

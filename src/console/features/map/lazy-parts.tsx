@@ -2,7 +2,7 @@
  * Lazily loads the components that appear only after an event or in designs other than the first, so that the first
  * render does not wait for them.
  */
-import type { ComponentType } from 'react';
+import { type ComponentType, createContext, use } from 'react';
 import { lazyComponent, lazyValue } from '../../ui/loading/lazy.tsx';
 import { Part } from '../../ui/loading/part.tsx';
 
@@ -24,4 +24,13 @@ export const HeatMap = lazyLine('The map', async () => (await import('./heat-map
 export const DetailsLine = lazyLine('The details', async () => (await details()).DetailsLine);
 export const SelectedDetails = lazyLine('The details', async () => (await details()).SelectedDetails);
 
-export const [useMore, MoreMissing] = lazyValue(() => import('./more.ts'));
+const [useLazyMore, Missing] = lazyValue(() => import('./more.ts'));
+export const MoreMissing = Missing;
+
+/** A picture that must be whole when it is first drawn, as for a print, imports these parts itself. */
+export const MoreContext = createContext<ReturnType<typeof useLazyMore>>(null);
+
+export const useMore = () => {
+  const [given, loaded] = [use(MoreContext), useLazyMore()];
+  return given ?? loaded;
+};

@@ -1,5 +1,5 @@
 /** The Map of the open datacenter with its services, and the flow of their work. */
-import { useMemo } from 'react';
+import { useMemo, type ReactNode } from 'react';
 import { useServiceTiles } from '../../components/work-flow/service-row.tsx';
 import type { UsedService } from '../../../simulation/domain/services/work.ts';
 import { useStableValue } from '../../store/hooks.tsx';
@@ -10,6 +10,7 @@ import { useMore } from './lazy-parts.tsx';
 import { Picture, useNodeRows } from './picture.tsx';
 import type { MapScene } from './scene.ts';
 import { Services, tileIdOf, tileWithId, type ServiceProps } from './services.tsx';
+import { type NodeRow, onDeadHosts } from './node-rows.ts';
 
 type LiveProps = ServiceProps & {
   scene: MapScene;
@@ -21,24 +22,46 @@ type LiveProps = ServiceProps & {
 
 const NO_SERVICES: readonly UsedService[] = [];
 
-export function LivePicture({ scene, layout, zoom, services, chosenService, ...props }: LiveProps) {
-  const more = useMore();
-  const tiles = useServiceTiles(services ?? NO_SERVICES, { count: layout.tiles.length, isPlain: false });
+type WorkingProps = LiveProps & {
+  rows: readonly NodeRow[];
+  speed?: number | undefined;
+  children?: ReactNode;
+};
+
+/** Draws the given rows. `children` lie over the picture, in the pixels of its layout. */
+export function WorkingPicture({ scene, layout, services, chosenService, children, ...props }: WorkingProps) {
+  const [more, { rows, zoom, speed }, { detail }] = [useMore(), props, scene];
+  const tiles = useServiceTiles(services ?? NO_SERVICES, {
+    count: layout.tiles.length,
+    isPlain: detail !== undefined,
+    isBare: detail === 'plain',
+  });
   const chosen = props.chosen ?? tileIdOf(tiles, chosenService);
   const key = tileWithId(tiles, chosen)?.key ?? null;
   const hasWork = services !== null;
+  const deadHosts = useStableValue(detail ? onDeadHosts(rows) : []);
   const flow = useDerived(
     useMemo(() => {
       const hosts = hostBoxesIn(layout).map(({ id }) => id);
-      return stableValue((state) => (more && hasWork ? more.flowOf(state, tiles, hosts, key) : null));
-    }, [more, hasWork, layout, tiles, key]),
+      const quiet = detail === 'plain' || !layout.extras.hasLine ? { beats: [] } : {};
+      return stableValue((state) =>
+        more && hasWork
+          ? more.atDeadHosts({ ...more.flowOf(state, tiles, hosts, key), ...quiet }, new Map(deadHosts))
+          : null,
+      );
+    }, [more, hasWork, layout, tiles, key, detail, deadHosts]),
   );
   const work = useStableValue(
     more && flow && { flow, tiles: tiles.map((tile) => tile.key), awaited: more.awaitedIn(flow, layout) },
   );
   return (
-    <Picture scene={scene} layout={layout} rows={useNodeRows(scene)} zoom={zoom} work={work}>
+    <Picture {...{ scene, layout, rows, zoom, work, speed }}>
       <Services tiles={tiles} boxes={layout.tiles} measure={scene.measure} chosen={chosen} />
+      {children}
     </Picture>
   );
+}
+
+export function LivePicture(props: LiveProps) {
+  return <WorkingPicture {...props} rows={useNodeRows(props.scene)} />;
 }

@@ -6,25 +6,23 @@ import { MovingDisks } from './moving-disks.tsx';
 import type { MapScene } from './scene.ts';
 import { Travel } from './travel.tsx';
 import { travelersIn } from './trips.ts';
+import { usePlacedStores } from './stores.tsx';
 
-export function Movement({
-  drawn,
-  scene,
-  work,
-}: {
-  drawn: Drawn;
-  scene: MapScene;
-  work: PictureWork | null;
-}) {
-  const marks = flowMarksOf(drawn, work?.flow ?? null, work?.tiles ?? []);
+/** `speed` is that of a story. Its store has no clock, by which a machine could travel. */
+type MovementProps = { drawn: Drawn; scene: MapScene; work: PictureWork | null; speed: number | undefined };
+
+export function Movement({ drawn, scene, work, speed }: MovementProps) {
+  const marks = flowMarksOf(drawn, work, usePlacedStores(drawn.layout, scene.measure));
   return (
     <>
-      {(work || marks.wires.length > 0) && <FlowLayer marks={marks} />}
+      {(work || marks.wires.length > 0) && <FlowLayer marks={marks} speed={speed} />}
       <MovingDisks drawn={drawn} />
-      <Travel
-        travelers={scene.frames.flatMap(({ places }) => travelersIn(places))}
-        wayBack={(trip) => wayBackIn(drawn, trip)}
-      />
+      {speed === undefined && (
+        <Travel
+          travelers={scene.frames.flatMap(({ places }) => travelersIn(places))}
+          wayBack={(trip) => wayBackIn(drawn, trip)}
+        />
+      )}
     </>
   );
 }

@@ -1,5 +1,5 @@
 /** Derives what each node of a frame shows at the store's current time: its header, its notes and its tiles. */
-import type { VmId } from '../../../simulation/domain/ids.ts';
+import type { VmId, HostId } from '../../../simulation/domain/ids.ts';
 import { pastStopsOf, stopOf } from '../../../simulation/domain/outages/freezes.ts';
 import type { Host } from '../../../simulation/domain/records/hardware.ts';
 import type { Vm } from '../../../simulation/domain/records/virtual-machines.ts';
@@ -30,6 +30,8 @@ export type TileRow = {
   kind: 'tile';
   id: VmId;
   name: string;
+  /** For a narrow row. Without it, the name loses the prefix that all names share. */
+  briefName?: string;
   app: Vm['app'];
   look: TileAppearance;
   label: string;
@@ -48,17 +50,21 @@ export type OutlineRow = {
   app: Vm['app'];
   host: string;
   level: number;
+  briefName?: string;
+  /** Says more than the word of its kind, if it fits. */
+  word?: string;
 };
 
 /** The cluster's wait for an isolated node, after which its virtual machines fail over. */
 type Countdown = { fraction: number; left: string };
 
-export type NodeRow = HostRow & {
+export type NodeRow = Omit<HostRow, 'bar'> & {
+  bar: HostRow['bar'] | null;
   tiles: (TileRow | OutlineRow)[];
   removedAt: SimMs | null;
   countdown: Countdown | null;
-  /** The version of an ESX host or of a node in mixed mode, and whether VMM lacks the credentials of an ESX host. */
-  platform: string | null;
+  /** A plain fact, such as the version of an ESX host or of a node in mixed mode. */
+  note: string | null;
   replicas: ReplicaNote[];
 };
 
@@ -179,8 +185,18 @@ export const nodeRowsOf = (state: DatacenterState, places: FramePlacement): Node
             ? removedAt
             : null,
         countdown: countdownOf(host, tiles, state),
-        platform: platformOf(host, state),
+        note: platformOf(host, state),
       },
     ];
   });
 };
+
+/** Returns each machine that is down on a dead host, with that host. */
+export const onDeadHosts = (rows: readonly NodeRow[]): [VmId, HostId][] =>
+  rows.flatMap(({ id, look, tiles }) =>
+    look.state === 'failed' && !look.isRuin
+      ? tiles.flatMap((it): [VmId, HostId][] =>
+          it.kind === 'tile' && it.look.tone === 'error' ? [[it.id, id]] : [],
+        )
+      : [],
+  );

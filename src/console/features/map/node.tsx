@@ -6,7 +6,7 @@ import { same } from '../../../lib/same.ts';
 import { Bar } from '../../ui/controls/bar.tsx';
 import { Icon } from '../../ui/controls/icons.tsx';
 import { cssPositionOf, type Box, type MeasureText } from '../../view-models/layout/geometry.ts';
-import { TARGET } from '../../view-models/layout/structure.ts';
+import { TARGET, BAY } from '../../view-models/layout/structure.ts';
 import { ENCRYPTED, NO_POWER } from '../../view-models/picture/host-rows.ts';
 import { partAttributes } from '../../view-models/picture/part-state.ts';
 import { shortName } from '../../view-models/picture/short-names.ts';
@@ -32,40 +32,41 @@ const SIGN_HEIGHT = 44;
 /** The font of a host's name, relative to the smallest font. */
 const LARGE_NAME = 1.2;
 
-function Head({ host: { row, box }, names, measure }: NodeProps) {
+function Head({ host: { row, box, hasPile }, names, measure }: NodeProps) {
   const { isStill } = useContext(PointingContext);
   const { id, name, look, bar, memory } = row;
   const isFine = look.tone === 'ok';
-  const room = box.body.w - 4 - (isFine ? 0 : 17);
+  const room = box.body.w - 4 - (hasPile ? BAY : isFine ? 0 : 17);
   const text = measure(name, true) <= room ? name : shortName(name, names);
   const isLarge = box.body.y - box.y > TARGET && measure(text, true) * LARGE_NAME <= room;
   const spare = room - measure(text, true) * (isLarge ? LARGE_NAME : 1) - 8;
-  const hasMemory = isStill && isFine && spare >= measure(memory);
+  const hasMemory = isStill && bar && isFine && spare >= measure(memory);
   return (
     <Thing
       id={id}
       label={row.label}
-      className={classes('map-node-head', isLarge && 'map-large')}
+      className={classes('map-node-head', isLarge && 'map-large', hasPile && 'map-with-bay')}
       style={{ height: box.body.y - box.y - 3 }}
     >
-      {!isFine && <StateShape state={look.state} size={13} />}
+      {!isFine && !hasPile && <StateShape state={look.state} size={13} />}
       <span className="map-node-name" translate="no" data-may-cut>
         {text}
       </span>
       {hasMemory && <span className="map-node-aside">{memory}</span>}
-      {!hasMemory && look.tone !== 'error' && spare >= MIN_BAR && <Bar {...bar} />}
+      {!hasMemory && bar && look.tone !== 'error' && spare >= MIN_BAR && <Bar {...bar} />}
     </Thing>
   );
 }
 
-function Stump({ host: { row, box }, names, measure }: NodeProps) {
+function Stump({ host: { row, box, notes }, names, measure }: NodeProps) {
   const { id, name, label, look } = row;
+  const word = notes.at(0)?.text ?? look.word!;
   return (
     <Thing id={id} label={label} className="map-node-head" style={{ height: STUMP.min - 6 }}>
       <span className="map-node-name" translate="no" data-may-cut>
         {measure(name, true) <= box.body.w ? name : shortName(name, names)}
       </span>
-      {measure(look.word!) <= box.w - 8 && <span>{look.word}</span>}
+      {measure(word) <= box.w - 8 && <span>{word}</span>}
     </Thing>
   );
 }
@@ -123,7 +124,13 @@ export const Node = memo((props: NodeProps) => {
     <div
       role="group"
       aria-label={name}
-      className={classes('map-node', `map-${look.tone}`, look.isRuin && 'map-ruin', drop)}
+      className={classes(
+        'map-node',
+        `map-${look.tone}`,
+        look.isRuin && 'map-ruin',
+        look.word === ENCRYPTED && 'map-follows',
+        drop,
+      )}
       style={{ ...cssPositionOf(box), ...(look.isRuin && stumpOf(host)) }}
       data-host={id}
       {...partAttributes({ id, kind: 'host', state: isAtRisk ? 'atRisk' : look.state })}
@@ -151,7 +158,7 @@ export const Node = memo((props: NodeProps) => {
             />
           );
         })}
-        <FreeRoom host={host} />
+        {!look.isRuin && <FreeRoom host={host} />}
       </div>
       {pool && more && !look.isRuin && <more.InServer host={box} pool={pool} measure={measure} />}
     </div>

@@ -17,18 +17,24 @@ const arraysBelow = ({ parts }: MapFrame, { group, layout }: GroupProps): ArrayP
 /** `covering` are the boxes of labels. A path below one is left to the pointer, because it is too small a target. */
 export function Paths({ covering, ...props }: GroupProps & { covering: readonly Box[] }) {
   const { group, scene } = props;
-  const { line, storageY, box } = group;
+  const { line, storageY, storageX, box } = group;
   const frame = frameOf(group.group, scene);
   const arrays = arraysBelow(frame, props);
-  if (storageY === null || arrays.length === 0) return null;
+  if (storageY === null || arrays.length === 0 || scene.detail === 'plain') return null;
   const isCut = arrays.every(({ state }) => state === 'failed');
-  if (!hasPathLines(group))
-    return (
+  if (!hasPathLines(group)) {
+    const [lefts, top] =
+      storageX === null && line.isSpread
+        ? [line.joints, line.y]
+        : [[storageX ?? centerOf(box)], bottomOf(box)];
+    return lefts.map((left) => (
       <span
+        key={left}
         className={classes('map-joint', isCut && 'map-cut')}
-        style={{ left: centerOf(box), top: bottomOf(box), height: storageY - bottomOf(box) }}
+        style={{ left, top, height: storageY - top }}
       />
-    );
+    ));
+  }
   return frame.parts.paths.flatMap((part) => {
     const { id, host, name, word, state, of, isDrives } = part;
     const x = line.joints[group.group.hosts.indexOf(host)];

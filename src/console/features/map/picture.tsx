@@ -53,7 +53,9 @@ type PictureProps = {
   work?: PictureWork | null;
   /** The picture is that of Risks, in which nothing moves. */
   isMarked?: boolean;
-  /** The row of services. */
+  /** The speed at which a story plays. */
+  speed?: number | undefined;
+  /** The row of services, and whatever else lies over the picture. */
   children?: ReactNode;
 };
 
@@ -64,6 +66,7 @@ export function Picture({
   zoom,
   work = null,
   isMarked = false,
+  speed,
   children,
 }: PictureProps) {
   const more = useMore();
@@ -76,7 +79,8 @@ export function Picture({
   const busy = rows.find(isBusy)?.id;
   useEffect(() => {
     const stage = ref.current!.closest('.map-stage');
-    if (busy) stage?.querySelector(`[data-host="${busy}"]`)?.scrollIntoView({ block: 'nearest' });
+    if (busy && stage && stage.scrollHeight > stage.parentElement!.clientHeight)
+      stage.querySelector(`[data-host="${busy}"]`)?.scrollIntoView({ block: 'nearest' });
   }, [busy]);
 
   const witness = layout.witness && frameOf(layout.witness.of, scene).parts.witness;
@@ -94,7 +98,7 @@ export function Picture({
           layout.gaps.map((_, gap) => <more.Between key={gap} gap={gap} layout={layout} scene={scene} />)}
         {more && <more.Stores layout={layout} measure={scene.measure} />}
         {layout.witness && witness && <WitnessMark label={layout.witness} part={witness} isUpright />}
-        {more && !isMarked && <more.Movement drawn={drawn} scene={scene} work={work} />}
+        {more && !isMarked && <more.Movement drawn={drawn} scene={scene} work={work} speed={speed} />}
       </Zoomed>
       {!more && needsMore && (
         <Part name="The picture" look="line" loading={null}>

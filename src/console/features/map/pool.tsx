@@ -14,7 +14,7 @@ import { classes, Thing } from './thing.tsx';
 import './pool.css';
 
 /** `hosts` are the servers in the same row, and `lines` is the number of lines that the layout has for copies. */
-export type ServerPool = { id: ArrayId; hosts: readonly HostId[]; lines: number; drives: PathsPart };
+export type ServerPool = { id: ArrayId; hosts: readonly HostId[]; lines: number; drives: PathsPart | null };
 
 type ServerProps = { host: HostBox; pool: ServerPool; measure: MeasureText };
 
@@ -38,7 +38,7 @@ export function InServer({ host, pool: { id, hosts, lines, drives }, measure }: 
           ))}
         </div>
       )}
-      <Drives server={server} part={drives} width={host.body.w} measure={measure} />
+      {drives && <Drives server={server} part={drives} width={host.body.w} measure={measure} />}
     </div>
   );
 }

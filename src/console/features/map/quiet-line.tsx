@@ -72,13 +72,20 @@ export function WitnessMark({
   );
 }
 
-function Joints({ group, frame: { places, parts } }: { group: GroupLayout; frame: MapFrame }) {
+type JointsProps = { group: GroupLayout; frame: MapFrame; isForAudience: boolean };
+
+/** An audience counts the dots to check a label, so a vote stays until the cluster or its side has lost it. */
+function Joints({ group, frame: { places, parts }, isForAudience }: JointsProps) {
   const voters = useVoters(places.cluster);
   const { line, hosts } = group;
   const sideOf = (i: number) => parts.sides.findIndex((side) => side.hosts.includes(hosts[i].id));
   return hosts.map((host, i) => {
     const voter = voters.find(({ id }) => id === places.nodes[places.hosts.indexOf(host.id)]);
-    const isLost = voter !== undefined && (!voter.isPresent || voter.state === 'No heartbeat');
+    const isOnSide = isForAudience && sideOf(i) >= 0;
+    const isLost =
+      voter !== undefined &&
+      !isOnSide &&
+      (!voter.isPresent || (voter.state === 'No heartbeat' && !isForAudience));
     const startsSide =
       i > 0 && line.isSpread && sideOf(i) >= 0 && sideOf(i - 1) >= 0 && sideOf(i) !== sideOf(i - 1);
     const top = line.isSpread ? bottomOf(host) : line.y;
@@ -88,7 +95,12 @@ function Joints({ group, frame: { places, parts } }: { group: GroupLayout; frame
         className={classes('map-joint', isLost && 'map-cut', startsSide && 'map-starts-side')}
         style={{ left: line.joints[i], top, height: line.y - top }}
       >
-        {voter && <Vote voter={voter} vote={isLost ? 'lost' : voter.votes ? 'cast' : 'spare'} />}
+        {voter && (
+          <Vote
+            voter={voter}
+            vote={isLost ? 'lost' : voter.votes || (isOnSide && voter.current) ? 'cast' : 'spare'}
+          />
+        )}
       </span>
     );
   });
@@ -102,8 +114,12 @@ export const QuietLine = memo((props: GroupProps) => {
   const { witness } = frame.parts;
   return (
     <>
-      <span className="map-line" style={{ left: line.x, top: line.y, width: line.w }} />
-      <Joints group={group} frame={frame} />
+      {scene.detail !== 'plain' && (
+        <>
+          <span className="map-line" style={{ left: line.x, top: line.y, width: line.w }} />
+          <Joints group={group} frame={frame} isForAudience={scene.detail !== undefined} />
+        </>
+      )}
       {line.title && <Title label={line.title} cluster={frame.places.cluster} />}
       {line.networks && (
         <Thing

@@ -1,12 +1,13 @@
 /** What the Map has to draw, before it is laid out. */
 import type { HostId, NetworkId } from '../../../simulation/domain/ids.ts';
-import type { MeasureText } from '../../view-models/layout/geometry.ts';
+import type { MeasureText, Box } from '../../view-models/layout/geometry.ts';
 import type { GroupLayout, PictureLayout } from '../../view-models/layout/layout.ts';
 import type { HostGroup } from '../../view-models/layout/structure.ts';
 import type { PicturePart } from '../../view-models/picture/part-state.ts';
 import type { PictureParts } from '../../view-models/picture/parts.ts';
 import type { FramePlacement } from './places.ts';
 import type { RowPlace } from './use-equipment.ts';
+import type { Label } from './drawing/labels.ts';
 
 /** The hosts of one cluster, or those outside of clusters, with the parts around them. `partners` are hosts of another cluster that are drawn beside them, as Risks does with replicas. */
 export type MapFrame = { places: FramePlacement; parts: PictureParts; partners?: readonly HostId[] };
@@ -25,6 +26,15 @@ export type MapScene = {
   extras?: readonly PicturePart[];
   /** The width that the marks of Risks add to the label of a part. */
   markWidth?: (id: string) => number;
+  /** For an audience; see the README of the layout. Without it, the picture is that of the Overview. */
+  detail?: 'stage' | 'plain';
+  /** The machines that keep their names, and are outlined. */
+  chosen?: readonly string[];
+  /** Labels for the lane below a host, in place of the Map's own about votes and memory. They keep clear of what is `taken`. */
+  notes?: readonly (Label & { host: HostId })[];
+  taken?: readonly Box[];
+  /** The disks that have a name, where all names fit into their row. */
+  diskTitles?: Readonly<Record<string, string>>;
 };
 
 export type GroupProps = { group: GroupLayout; layout: PictureLayout; scene: MapScene };
@@ -33,7 +43,7 @@ export type GroupProps = { group: GroupLayout; layout: PictureLayout; scene: Map
 export const isShown = ({ id, isForward }: PicturePart, { selected, shown }: MapScene): boolean =>
   isForward || id === selected || shown.includes(id);
 
-export const frameOf = ({ hosts: [first] }: HostGroup, { frames }: MapScene): MapFrame =>
+export const frameOf = ({ hosts: [first] }: HostGroup, { frames }: Pick<MapScene, 'frames'>): MapFrame =>
   frames.find(({ places }) => places.hosts.includes(first))!;
 
 /** Returns the parts of all frames that `pick` chooses. A part that several frames share is returned once. */

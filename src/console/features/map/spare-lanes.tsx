@@ -45,7 +45,7 @@ const useLaneNotes = ({ group, scene }: GroupProps): Label[] => {
     });
     notes.push(partLabelOf(part, { texts: quorum.texts, near: centerOf(group.line.title!), use: 'note' }));
   }
-  if (transfer) {
+  if (transfer && !scene.notes) {
     const { host, text } = transfer;
     const part = picturePartOf(`${host}.memory`, 'link', text, { state: 'moving', word: '' });
     const { x, w } = group.hosts[hosts.indexOf(host)];

@@ -1,5 +1,5 @@
 /** Makes a picture respond to pointer and keyboard: selection, cards, menus, opening and dragging. */
-import { useRef, type KeyboardEvent, type MouseEvent, type ReactNode } from 'react';
+import { useRef, type KeyboardEvent, type MouseEvent, type ReactNode, useContext } from 'react';
 import { menuPointOf, type MenuPoint } from '../../ui/menus/menu.tsx';
 import { DragGhost } from './lazy-parts.tsx';
 import type { Point } from '../../view-models/layout/geometry.ts';
@@ -21,6 +21,9 @@ type StageProps = StageHandlers & {
   offer: DraggedVm | null;
   /** Set during a drill, in which a cluster has a card, too. */
   Tag?: ObjectTag | undefined;
+  /** Only the `ids` are buttons, and the arrow keys are left to the page. */
+  isLimited?: boolean;
+  label?: string;
   children: ReactNode;
 };
 
@@ -28,12 +31,14 @@ export function MapStage(props: StageProps) {
   const { ids, selected, offer, Tag, onSelect, onCard, onOpen, onMenu, carriedOf, onDrop, children } = props;
   const { ref, stop, onKeyDown, onFocus } = useRoving(ids, selected);
   const { drag, ...pointer } = useDrag({ carriedOf, onDrop });
+  const { added } = useContext(PointingContext);
   const clicked = useRef<string | null>(null);
 
   const keys = (event: KeyboardEvent) => {
     const thing = thingOf(event.target);
     const asksForMenu = event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey);
     if (event.key === 'Escape') onSelect(null);
+    if (props.isLimited) return;
     if (thing === null || !asksForMenu) return onKeyDown(event);
     event.preventDefault();
     onMenu(thing.id, menuPointOf(thing.element));
@@ -71,7 +76,7 @@ export function MapStage(props: StageProps) {
       className="map-stage"
       role="toolbar"
       tabIndex={-1}
-      aria-label="Map of the datacenter"
+      aria-label={props.label ?? 'Map of the datacenter'}
       onKeyDown={keys}
       onFocus={onFocus}
       onContextMenu={menu}
@@ -79,7 +84,11 @@ export function MapStage(props: StageProps) {
       onDoubleClick={() => clicked.current !== null && onOpen(clicked.current)}
       {...pointer}
     >
-      <PointingContext value={{ selected, stop, drag, offer, Tag }}>{children}</PointingContext>
+      <PointingContext
+        value={{ added, selected, stop, drag, offer, Tag, only: props.isLimited ? ids : undefined }}
+      >
+        {children}
+      </PointingContext>
       {drag && <DragGhost drag={drag} />}
     </div>
   );

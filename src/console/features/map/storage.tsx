@@ -22,6 +22,7 @@ function Disk({ placed, origin }: { placed: PlacedDisk; origin: Point }) {
       label={label}
       className={classes(
         'map-disk',
+        placed.title && 'map-titled',
         `map-${tone}`,
         vms.some((vm) => vm === selected) && 'map-used',
         saved > 0 && 'map-filled',
@@ -34,6 +35,7 @@ function Disk({ placed, origin }: { placed: PlacedDisk; origin: Point }) {
       ) : (
         <Glyph kind="lun" size={20} />
       )}
+      {placed.title}
     </Thing>
   );
 }

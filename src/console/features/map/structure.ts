@@ -44,7 +44,10 @@ const groupsOf = (frame: MapFrame, { pinned }: MapScene, { isMarked }: Structure
       networks: isLast && !isMarked ? networks : null,
       witness: isLast ? witness : null,
       isStretched: own.length > 1,
-      pool: pool && hasDrives ? { id: pool.id, copies: isMarked ? 0 : copyLinesOf(pool.pool!) } : null,
+      pool:
+        pool && hasDrives
+          ? { id: pool.id, copies: isMarked ? 0 : copyLinesOf(pool.pool!), hasDrives: true }
+          : null,
       spareLanes: 1 + parts.switches.filter(({ id }) => pinned.includes(id)).length,
     };
   });

@@ -17,9 +17,11 @@ type Pointing = {
   drag: Drag | null;
   offer: DraggedVm | null;
   Tag?: ObjectTag | undefined;
-  added?: readonly string[];
+  added?: readonly string[] | undefined;
   /** The picture is only looked at, so none of its objects is a button. */
   isStill?: boolean;
+  /** Only these objects are buttons, and Tab reaches each of them. */
+  only?: readonly string[] | undefined;
   /** Draws each object in place of `Thing`, for a picture with marks of its own. */
   draw?: (props: ThingProps) => ReactNode;
 };
@@ -51,9 +53,10 @@ export type ThingProps = {
 
 export function Thing(props: ThingProps) {
   const { id, part, label, className, style, children } = props;
-  const { selected, stop, added, isStill, draw, Tag } = useContext(PointingContext);
+  const { selected, stop, added, isStill, only, draw, Tag } = useContext(PointingContext);
   if (draw) return draw(props);
-  const echo = isStill || props.echo;
+  const isOmitted = only?.includes(id) === false;
+  const echo = isStill || isOmitted || props.echo;
   const common = {
     'data-id': id,
     ...(part && partAttributes(part)),
@@ -62,22 +65,22 @@ export function Thing(props: ThingProps) {
     title: label,
   };
   const face = (
-    <span className="map-face" role="img" aria-label={label} aria-hidden={echo}>
+    <span className="map-face" role="img" aria-label={label} aria-hidden={isStill || props.echo}>
       {children}
     </span>
   );
   if (echo) return <div {...common}>{face}</div>;
   return (
-    <button type="button" {...common} tabIndex={stop === id ? 0 : -1} aria-pressed={selected === id}>
+    <button type="button" {...common} tabIndex={only || stop === id ? 0 : -1} aria-pressed={selected === id}>
       {face}
       {Tag && <Tag id={id} />}
     </button>
   );
 }
 
-/** Returns the Map object that contains the target of a DOM event. */
+/** Returns the Map object that contains the target of a DOM event. A second window has its own class `Element`. */
 export const thingOf = (target: EventTarget): { id: string; element: HTMLElement } | null => {
-  const element = target instanceof Element ? target.closest<HTMLElement>('[data-id]') : null;
+  const element = (target as Partial<Element>).closest?.<HTMLElement>('[data-id]');
   return element?.dataset.id === undefined ? null : { id: element.dataset.id, element };
 };
 

@@ -10,7 +10,7 @@ import { cssPositionOf, type Box, type MeasureText } from '../../view-models/lay
 import { shortName } from '../../view-models/picture/short-names.ts';
 import { hasTwoLinesIn, WIDTHS, type RowTexts } from './drawing/row-texts.ts';
 import type { OutlineRow, TileRow } from './node-rows.ts';
-import { classes, Thing, variables } from './thing.tsx';
+import { classes, Thing, variables, PointingContext } from './thing.tsx';
 
 /** The virtual machine that Connect shows. Only the picture of the open datacenter provides it. */
 export const ConnectedContext = createContext<string | undefined>(undefined);
@@ -74,6 +74,7 @@ function Row({ tile, texts }: { tile: TileRow; texts: RowTexts }) {
 }
 
 function Square({ tile, box }: TileProps) {
+  if (tile.look.isAway && box.h >= MIN_FOR_GLYPH) return <AppGlyph app={tile.app} />;
   // Without its word, a check mark would say that the machine is fine.
   if (tile.look.tone !== 'ok')
     return box.h >= 20 && <Mark tile={{ ...tile, look: { ...tile.look, mark: undefined } }} />;
@@ -121,20 +122,36 @@ const OUTLINES: Record<OutlineRow['kind'], { word: string; title: (row: OutlineR
   former: { word: 'Former', title: ({ name }) => `Former primary of ${name}` },
 };
 
-export function Outline({ row, box, isSquare, measure, hosts }: OutlineProps) {
-  const { kind, name, app, host, level } = row;
-  const word = kind === 'left' ? shortName(host, hosts) : OUTLINES[kind].word;
+/** Returns the texts that fit an outline, and the width that its name leaves. */
+const outlineTextsOf = ({ row, box, measure, hosts }: OutlineProps) => {
+  const spareBeside = (text: string) => box.w - WIDTHS.padding - measure(text) * 1.05;
+  const name = spareBeside(row.name) >= 0 ? row.name : (row.briefName ?? row.name);
+  const spare = spareBeside(name);
+  const own = row.word && measure(row.word) + 4 <= spare ? row.word : OUTLINES[row.kind].word;
+  return { name, spare, word: row.kind === 'left' ? shortName(row.host, hosts) : own };
+};
+
+export function Outline(props: OutlineProps) {
+  const { row, box, isSquare, measure } = props;
+  const [{ kind, app, level }, { name, spare, word }] = [row, outlineTextsOf(props)];
   const hasTwoLines = kind !== 'left' && hasTwoLinesIn(box);
-  const spare = box.w - WIDTHS.padding - measure(name) * 1.05;
+  const isAdded = use(PointingContext).added?.includes(row.id);
+  const hasApp = isSquare && box.h >= MIN_FOR_GLYPH;
   const needed = hasTwoLines ? 0 : measure(word) + (kind === 'left' ? WIDTHS.shape : 0) + 4;
   return (
     <div
-      className={classes(isSquare ? 'map-square' : 'map-tile', `map-${kind}`, level > 0 && 'map-filled')}
+      className={classes(
+        isSquare ? 'map-square' : 'map-tile',
+        `map-${kind}`,
+        hasApp && 'map-with-app',
+        isAdded && 'map-added',
+        level > 0 && 'map-filled',
+      )}
       style={{ ...cssPositionOf(box), ...variables({ '--level': level }) }}
       title={OUTLINES[kind].title(row)}
     >
       <span className="map-face" aria-hidden="true">
-        {!isSquare && spare >= needed + WIDTHS.glyph && <AppGlyph app={app} />}
+        {(hasApp || (!isSquare && spare >= needed + WIDTHS.glyph)) && <AppGlyph app={app} />}
         {!isSquare && (
           <span className={hasTwoLines ? 'map-tile-lines map-two-lines' : 'map-tile-lines'}>
             <span className="map-tile-name" translate="no" data-may-cut>

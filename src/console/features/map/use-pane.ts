@@ -8,7 +8,8 @@ const FONT_SIZE = 12;
 
 /** The size is in the layout's pixels, which the page enlarges by `zoom`. */
 export type PaneSize = Size & { zoom: number };
-export type Pane = Size & { em: number; measure: MeasureText };
+/** `isUpright`: the pane is in a window that is taller than wide. */
+export type Pane = Size & { em: number; measure: MeasureText; isUpright: boolean };
 
 /** A picture zooms in a few steps, once its pane would still have the room of a window of 1280 by 720. */
 const ZOOMS = [4 / 3, 7 / 6];
@@ -63,9 +64,12 @@ const heightOf = (element: HTMLElement): number => {
 };
 
 const paneOf = (element: HTMLElement): Pane => {
-  const { fontSize, fontFamily } = getComputedStyle(element);
+  const screen = element.ownerDocument.defaultView!;
+  const { fontSize, fontFamily } = screen.getComputedStyle(element);
   const em = Number.parseFloat(fontSize) || FONT_SIZE;
-  return { w: element.clientWidth, h: heightOf(element), em, measure: measurerOf(fontFamily) };
+  // A slide for the printer has its own shape.
+  const isUpright = screen.innerWidth < screen.innerHeight && !element.closest('.ui-printed');
+  return { w: element.clientWidth, h: heightOf(element), em, measure: measurerOf(fontFamily), isUpright };
 };
 
 /** Measures the element that gets `ref`. `pane` is null until the first measurement. */
@@ -80,7 +84,8 @@ export const usePane = () => {
       setPane((last) => (same(last, next) ? last : next));
     };
     measure();
-    const observer = new ResizeObserver(measure);
+    // A ResizeObserver reports only on elements of its own window.
+    const observer = new element.ownerDocument.defaultView!.ResizeObserver(measure);
     observer.observe(element);
     return () => observer.disconnect();
   }, []);

@@ -22,8 +22,8 @@ export const useRoving = (ids: readonly string[], selected: string | null) => {
     const again = buttonOf(focused);
     lastButton.current = again ?? null;
     if (!again) setFocused(null);
-    if (document.activeElement === document.body)
-      (again ?? buttonOf(fallback))?.focus({ preventScroll: true });
+    const { activeElement, body } = ref.current!.ownerDocument;
+    if (activeElement === body) (again ?? buttonOf(fallback))?.focus({ preventScroll: true });
   }, [ids, focused, fallback]);
 
   useLayoutEffect(() => {

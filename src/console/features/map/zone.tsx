@@ -55,8 +55,8 @@ const poolOf = (
   return {
     id: group.pool.id,
     hosts: group.hosts,
-    lines: belt && layout.hasCopies ? group.pool.copies : 0,
-    drives,
+    lines: belt && layout.extras.hasCopies ? group.pool.copies : 0,
+    drives: layout.extras.hasDrives && group.pool.hasDrives ? drives : null,
   };
 };
 
@@ -71,6 +71,11 @@ function Contents({ zone, drawn, scene }: ZoneProps) {
         return (
           <Fragment key={group.hosts[0].id}>
             {group.isFramed && <div className="map-group" style={cssPositionOf(group.box)} />}
+            {group.label && (
+              <b className="map-room map-name" style={cssPositionOf(group.label)} translate="no" data-may-cut>
+                {group.group.room}
+              </b>
+            )}
             {drawn.hosts
               .filter(({ box }) => group.hosts.includes(box))
               .map((host) => {
@@ -86,7 +91,7 @@ function Contents({ zone, drawn, scene }: ZoneProps) {
                   />
                 );
               })}
-            <QuietLine group={group} layout={layout} scene={scene} />
+            {group.spareLanes.length > 0 && <QuietLine group={group} layout={layout} scene={scene} />}
           </Fragment>
         );
       })}

@@ -16,7 +16,7 @@ import { isBack, type ServiceTile } from './service-tiles.ts';
 export type WorkPath = {
   tile: string;
   /** Null if the destination is unknown, as in a drill. */
-  to: Cause | null;
+  to: Cause | HostId | null;
   /** The machine that the work is for. It waits there if the picture does not show `to`. */
   vm: VmId | null;
   tone: Exclude<FlowTone, 'busy'>;
@@ -138,3 +138,11 @@ export const flowOf = (
     beats: heartbeatsAmong(isRedacted ? [] : hosts, tables),
   };
 };
+
+/** For an audience, all work that waits for the machines of a dead host lies at that host. `hostOf` knows only those machines. */
+export const atDeadHosts = (flow: Flow, hostOf: ReadonlyMap<string, HostId>): Flow => ({
+  ...flow,
+  ways: flow.ways.map((way) =>
+    way.tone === 'error' && hostOf.has(way.to!) ? { ...way, to: hostOf.get(way.to!)! } : way,
+  ),
+});

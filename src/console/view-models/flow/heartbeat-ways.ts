@@ -10,7 +10,7 @@ const SPIKE_MS = 5_000;
 
 const nodesOf = (hosts: readonly HostId[], tables: Tables) =>
   hosts.flatMap((id) => {
-    const { node: nodeId, site, power } = tables.hosts.get(id) ?? {};
+    const { node: nodeId, site, power, cuts = [] } = tables.hosts.get(id) ?? {};
     const node = nodeId && tables.nodes.get(nodeId);
     if (!node) return [];
     const own = node.phase.kind === 'active' ? node.phase.component : null;
@@ -20,8 +20,13 @@ const nodesOf = (hosts: readonly HostId[], tables: Tables) =>
       ? tables.components.get(component)?.silences.find((it) => it.node === node.id)
       : undefined;
     const isHeard = own !== null && !silence && power?.kind === 'on';
-    return { id, site, component, silence, isHeard };
+    return { id, site, cuts, component, silence, isHeard };
   });
+
+type Beating = ReturnType<typeof nodesOf>[number];
+
+const isCut = ({ cuts }: Beating, { id }: Beating): boolean =>
+  cuts.some(({ other, network }) => network === null && (other === null || other === id));
 
 /** `hosts` are in the picture's order. */
 export const heartbeatsAmong = (hosts: readonly HostId[], tables: Tables): Beat[] => {
@@ -33,7 +38,7 @@ export const heartbeatsAmong = (hosts: readonly HostId[], tables: Tables): Beat[
     // Once heartbeats are missed, each one matters, so each is drawn.
     const everyMs = node.isHeard ? SPIKE_MS : node.silence?.delayMs;
     const isAcross = from?.site !== to?.site;
-    return from && to && everyMs && (node.isHeard || !isAcross)
+    return from && to && everyMs && !isCut(from, to) && !isCut(to, from) && (node.isHeard || !isAcross)
       ? [{ from: from.id, to: to.id, everyMs }]
       : [];
   });

@@ -80,6 +80,11 @@ export const flowPlacesOf = (layout: PictureLayout, machines: readonly PlacedMac
       ...layout.zones.flatMap(({ zone, label }) =>
         label ? [[zone.site!.id, stopAt(label, label)] as const] : [],
       ),
+      ...Array.from(
+        hosts,
+        ([id, box]) =>
+          [id, stopAt({ x: box.x + 3, y: box.y + 2, w: BAY, h: box.body.y - box.y - 6 }, box)] as const,
+      ),
       // Of the two belts of a pool in two sites, the first takes the wires.
       ...arraysIn(layout)
         .toReversed()

@@ -33,8 +33,11 @@ export type ServiceTile = {
   services: UsedService[];
 };
 
-/** `count`: the number of tiles in the layout. `isPlain`: the audience does not know the machines by name. */
-export type TileLayout = { count: number; isPlain: boolean };
+/**
+ * `count`: the number of tiles in the layout. `isPlain`: the audience does not know the machines by name. `isBare`: if everyone
+ * waits, the reason is left to the wires.
+ */
+export type TileLayout = { count: number; isPlain: boolean; isBare?: boolean };
 
 type Instant = Pick<DatacenterState, 'at' | 'tables' | 'diagnosis'>;
 
@@ -196,6 +199,11 @@ export const serviceTilesOf = (
 ): ServiceTile[] => {
   const largest = Math.max(1, ...all.map(({ sessions }) => sessions));
   const each = Math.max(PERSON.sessions, Math.ceil(largest / PERSON.max));
+  // No wire leads to equipment.
+  const isSilent =
+    layout.isBare &&
+    all.every(({ stopped }) => stopped > 0) &&
+    !instant.tables.servers.values().some(({ equipment }) => equipment?.down);
   return groupsOf(all, instant, layout).map((services) => {
     const [worst] = services;
     const [tone, waiting, isRest] = [toneOf(worst, instant.at), waitingShareOf(worst), services.length > 1];
@@ -213,7 +221,7 @@ export const serviceTilesOf = (
       people: Math.ceil(Math.max(...services.map(({ sessions }) => sessions)) / each),
       waiting: Math.ceil(waiting / each),
       counts: waiting > 0 && !isRest ? waits : working,
-      notes: notesOf(worst, instant, layout),
+      notes: isSilent ? [] : notesOf(worst, instant, layout),
       label: services.map((service) => labelOf(service, instant, layout)).join('; '),
       services,
     };

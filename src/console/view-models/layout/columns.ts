@@ -7,7 +7,7 @@ import { divide, divideEvenly, type Span } from './geometry.ts';
 import { minLineWidth } from './quiet-line.ts';
 import type { HostGroup, Measures, Structure, Zone } from './structure.ts';
 
-/** With `isFramed`, the group has a frame of its own, because its hosts take several rows outside of a site. */
+/** With `isFramed`, the group has a frame of its own, because it is a room, or its hosts take several rows outside of a site. */
 export type GroupColumns = Span & { group: HostGroup; columns: Span[]; rows: number; isFramed: boolean };
 /** A band is a row of groups. */
 export type ZoneColumns = Span & { zone: Zone; bands: GroupColumns[][] };
@@ -31,9 +31,14 @@ const hostWidthsOf = ({ widest }: Structure, { minHost, besideName, padding }: M
 
 type Context = { widths: HostWidths; measures: Measures };
 
+const wallOf = ({ room }: HostGroup, { wall }: Measures): number => (room === undefined ? 0 : wall);
+
+const inset = ({ x, w }: Span, wall: number): Span => ({ x: x + wall, w: w - 2 * wall });
+
 /** Returns the least width of a group whose hosts stand in so many columns. */
 const widthOf = (group: HostGroup, columns: number, { widths, measures }: Context): number =>
-  Math.max(columns * (widths.min + measures.street) - measures.street, minLineWidth(group));
+  Math.max(columns * (widths.min + measures.street) - measures.street, minLineWidth(group)) +
+  2 * wallOf(group, measures);
 
 const inOneRow = (group: HostGroup, context: Context): number =>
   group.hosts.length > MAX_IN_ONE_ROW ? Infinity : widthOf(group, group.hosts.length, context);
@@ -57,30 +62,40 @@ const bandsOf = ({ groups }: Zone, width: number, context: Context): HostGroup[]
 const columnsOf = (group: HostGroup, span: Span, rows: number, { street }: Measures): Span[] =>
   divideEvenly(span, Math.ceil(group.hosts.length / rows), street);
 
+const inRow = (group: HostGroup, span: Span, measures: Measures): GroupColumns => {
+  const wall = wallOf(group, measures);
+  return {
+    ...span,
+    group,
+    rows: 1,
+    isFramed: wall > 0,
+    columns: columnsOf(group, inset(span, wall), 1, measures),
+  };
+};
+
 /** Lays out a group that has a band to itself, where its hosts may wrap. */
 const alone = (group: HostGroup, span: Span, isInSite: boolean, context: Context): GroupColumns => {
   const { widths, measures } = context;
   const { street, wall } = measures;
   const count = group.hosts.length;
   const fitting = (width: number) => Math.max(1, Math.floor((width + street) / (widths.wanted + street)));
-  if (count <= Math.min(MAX_IN_ONE_ROW, fitting(span.w)))
-    return { ...span, group, rows: 1, isFramed: false, columns: columnsOf(group, span, 1, measures) };
-  const inner = isInSite ? span : { x: span.x + wall, w: span.w - 2 * wall };
+  if (count <= Math.min(MAX_IN_ONE_ROW, fitting(span.w - 2 * wallOf(group, measures))))
+    return inRow(group, span, measures);
+  const isFramed = !isInSite || group.room !== undefined;
+  const inner = inset(span, isFramed ? wall : 0);
   const rows = Math.max(2, Math.ceil(count / fitting(inner.w)));
   const columns = columnsOf(group, inner, rows, measures);
-  return { ...span, group, rows: Math.ceil(count / columns.length), isFramed: !isInSite, columns };
+  return { ...span, group, rows: Math.ceil(count / columns.length), isFramed, columns };
 };
 
 const zoneColumnsOf = (zone: Zone, span: Span, context: Context): ZoneColumns => {
-  const wall = zone.site ? context.measures.wall : 0;
-  const inner = { x: span.x + wall, w: span.w - 2 * wall };
+  const inner = inset(span, zone.site ? context.measures.wall : 0);
   const bands = bandsOf(zone, inner.w, context).map((groups) => {
     if (groups.length === 1) return [alone(groups[0], inner, zone.site !== null, context)];
     const weights = groups.map((group) => inOneRow(group, context));
-    return divide(inner, weights, context.measures.groupGap ?? GROUP_GAP).map((own, i): GroupColumns => {
-      const columns = columnsOf(groups[i], own, 1, context.measures);
-      return { ...own, group: groups[i], rows: 1, isFramed: false, columns };
-    });
+    return divide(inner, weights, context.measures.groupGap ?? GROUP_GAP).map((own, i) =>
+      inRow(groups[i], own, context.measures),
+    );
   });
   return { ...span, zone, bands };
 };

@@ -5,7 +5,17 @@
  */
 import type { ArrayId, HostId, NetworkId } from '../../../simulation/domain/ids.ts';
 import { zoneColumns, type GroupColumns, type ZoneColumns } from './columns.ts';
-import { bottomOf, divideEvenly, rightOf, type Box, type Point, type Size } from './geometry.ts';
+import {
+  bottomOf,
+  divideEvenly,
+  rightOf,
+  type Box,
+  type Point,
+  type Size,
+  divide,
+  centerOf,
+  type Span,
+} from './geometry.ts';
 import {
   fitHeight,
   hasBelt,
@@ -17,13 +27,17 @@ import {
   rowCountIn,
   storageOf,
   type Context,
+  type Extras,
+  framesIn,
+  outsideOf,
+  MIN_ARRAY_WIDTH,
 } from './heights.ts';
 import { roomFor } from './pack.ts';
 import { quietLineOf, type LineLabel, type QuietLine } from './quiet-line.ts';
 import type { Seating } from './seats.ts';
 import { serviceRowOf, type ServiceRowLayout } from './service-row.ts';
 import { BAY, TARGET, type HostGroup, type Measures, type Structure, type Zone } from './structure.ts';
-import { STORE, storeBoxesOf, storesHeightOf, type StoreBox } from './store-rows.ts';
+import { STORE, storesHeightOf, type StoreRow, storeRowsOf } from './store-rows.ts';
 
 /** `approach` is the route from the waiting lane into the street beside the box. Its last point is in that street. */
 export type Reachable = Box & { approach: Point[] };
@@ -41,10 +55,15 @@ export type GroupLayout = {
   box: Box;
   isFramed: boolean;
   belt: ArrayBox | null;
+  /** The name of a room. */
+  label: Box | null;
   line: QuietLine;
+  /** The first lies on the quiet line if the lane has given way. Without any, the line has given way, too. */
   spareLanes: Box[];
   /** The y at which the hosts' storage paths end; null if there is no array directly below the group. */
   storageY: number | null;
+  /** Set if stores share the row of the arrays. One path at this x then stands for all. */
+  storageX: number | null;
 };
 
 /** `label` is the name of a site. */
@@ -54,7 +73,7 @@ export type ZoneLayout = {
   label: Reachable | null;
   groups: GroupLayout[];
   arrays: ArrayBox[];
-  stores: StoreBox[];
+  stores: StoreRow[];
 };
 
 export type PictureLayout = Size &
@@ -62,20 +81,20 @@ export type PictureLayout = Size &
     zones: ZoneLayout[];
     areStacked: boolean;
     /** The backup stores below all zones. */
-    outside: StoreBox[];
+    outside: StoreRow[];
     /** The gap after each zone but the last, and the place of a witness that stands in the first gap. */
     gaps: Box[];
     witness: (LineLabel & { of: HostGroup }) | null;
     switches: (Reachable & { id: NetworkId })[];
     seating: Seating;
-    hasCopies: boolean;
+    extras: Extras;
     measures: Measures;
   };
 
 /** The gap between the work lane and the hosts. */
-const BELOW_LANE = 19;
+const BELOW_LANE = { withSwitches: 19, without: 11 };
 /** The width that the label of a site or switch needs besides its name: a bay, an icon, and a word on its state. */
-const BESIDE = { site: BAY + 125, switch: BAY + 44 };
+const BESIDE = { site: BAY + 150, switch: BAY + 44 };
 
 type Placing = Context & { waitingY: number; hostHeight: number };
 
@@ -94,7 +113,30 @@ const approachOf = (x: number, { street, openFrom, crossY }: Access, { waitingY 
         { x, y: crossY },
       ];
 
-type Band = { y: number; rows: number; access: Access; lanesHeight: number; hasStorage: boolean };
+type Band = Pick<GroupLayout, 'storageX'> & {
+  y: number;
+  rows: number;
+  frame: ReturnType<typeof framesIn>;
+  access: Access;
+  lanesHeight: number;
+  hasStorage: boolean;
+};
+
+/** The streets below the name of a room are reached from its left. */
+const roomOf = ({ group, x, w }: GroupColumns, { y, frame, access }: Band, { wall, street }: Measures) => {
+  if (group.room === undefined) return { label: null, access };
+  const label = { x: x + wall, y: y + 1, w: Math.min(w - 2 * wall, roomFor(group.room)), h: frame.top - 6 };
+  const own = { street: x - street / 2, openFrom: rightOf(label) + 2, crossY: y + frame.top - 3 };
+  return { label, access: access.openFrom === Infinity ? { ...access, crossY: own.crossY } : own };
+};
+
+const spareLanesOf = ({ group, x, w }: GroupColumns, bottom: number, extras: Extras): Box[] =>
+  Array.from({ length: extras.hasLine ? group.spareLanes : 0 }, (_, i) => ({
+    x,
+    w,
+    y: bottom + HEIGHTS.quietLine + (extras.hasSpareLane ? i : i - 1) * TARGET,
+    h: TARGET,
+  }));
 
 const groupLayoutOf = (
   columns: GroupColumns,
@@ -104,20 +146,25 @@ const groupLayoutOf = (
 ): GroupLayout => {
   const { group, x, w, isFramed } = columns;
   const { hostHeight, measures, extras } = placing;
-  const frame = isFramed ? HEIGHTS.frame : 0;
-  const box = { x, w, y: band.y, h: band.rows * (hostHeight + HEIGHTS.rowGap) - HEIGHTS.rowGap + 2 * frame };
+  const [{ frame }, { label, access }] = [band, roomOf(columns, band, measures)];
+  const box = {
+    x,
+    w,
+    y: band.y,
+    h: band.rows * (hostHeight + HEIGHTS.rowGap) - HEIGHTS.rowGap + frame.top + frame.bottom,
+  };
   const poolHeight = poolHeightOf(columns, extras);
   const hosts = group.hosts.map((id, i): HostBox => {
     const [place, row] = [i % columns.columns.length, Math.floor(i / columns.columns.length)];
     const column = columns.columns[place];
-    const y = box.y + frame + row * (hostHeight + HEIGHTS.rowGap);
-    const street = isFirst && place === 0 ? band.access.street : column.x - measures.street / 2;
+    const y = box.y + frame.top + row * (hostHeight + HEIGHTS.rowGap);
+    const street = (isFirst || label) && place === 0 ? access.street : column.x - measures.street / 2;
     return {
       ...column,
       id,
       y,
       h: hostHeight,
-      approach: approachOf(street, band.access, placing),
+      approach: approachOf(street, access, placing),
       body: {
         x: column.x + measures.padding,
         y: y + measures.head,
@@ -135,6 +182,7 @@ const groupLayoutOf = (
     hosts,
     box,
     isFramed,
+    label,
     belt: belt && {
       ...belt,
       id: group.pool!.id,
@@ -143,22 +191,34 @@ const groupLayoutOf = (
       disks: null,
       isBelt: true,
     },
-    line: quietLineOf(columns, bottom + HEIGHTS.quietLine - TARGET / 2),
-    spareLanes: Array.from({ length: group.spareLanes }, (_, i) => ({
-      x,
-      w,
-      y: bottom + HEIGHTS.quietLine + i * TARGET,
-      h: TARGET,
-    })),
+    line: quietLineOf(columns, bottom + HEIGHTS.quietLine - TARGET / 2, extras),
+    spareLanes: spareLanesOf(columns, bottom, extras),
+    storageX: band.storageX,
     storageY: band.hasStorage ? bottom + band.lanesHeight : null,
   };
+};
+
+/** Returns the widths of the last row of arrays, and of the stores beside it. */
+const sharedRowOf = (columns: ZoneColumns, placing: Placing): Span[] => {
+  const [{ rows, beside }, inner] = [storageOf(columns, placing), insideOf(columns, placing.measures)];
+  if (beside.length === 0) return [inner];
+  const [{ length }, room] = [rows.at(-1)!, inner.w - STORE.gap];
+  const w = Math.max(
+    length * MIN_ARRAY_WIDTH,
+    (room * length) / (length + Math.min(2, 0.6 + 0.6 * beside.length)),
+  );
+  return divide(inner, [w, room - w], STORE.gap);
 };
 
 const arrayBoxesOf = (columns: ZoneColumns, top: number, street: number, placing: Placing): ArrayBox[] => {
   const { rows, h, gap, diskRows } = storageOf(columns, placing);
   const inner = insideOf(columns, placing.measures);
   return rows.flatMap((ids, row) =>
-    divideEvenly(inner, ids.length, placing.measures.street).map((span, i): ArrayBox => {
+    divideEvenly(
+      row === rows.length - 1 ? sharedRowOf(columns, placing)[0] : inner,
+      ids.length,
+      placing.measures.street,
+    ).map((span, i): ArrayBox => {
       const y = top + gap + row * (h + gap);
       const access = { street, openFrom: Infinity, crossY: y - gap / 2 };
       return {
@@ -186,6 +246,7 @@ const zoneLayoutOf = (columns: ZoneColumns, top: number, isAtTop: boolean, placi
     approach: [{ x: street, y: placing.waitingY }],
   };
   const storage = storageOf(columns, placing);
+  const [ofArrays, ofStores] = sharedRowOf(columns, placing);
   let y = top + (zone.site ? HEIGHTS.siteHead : 0);
   const groups = bands.flatMap((all, i) => {
     if (i > 0) y += HEIGHTS.crossStreet;
@@ -193,17 +254,31 @@ const zoneLayoutOf = (columns: ZoneColumns, top: number, isAtTop: boolean, placi
     const band: Band = {
       y,
       rows: rowCountIn(all),
+      frame: framesIn(all),
+      storageX: storage.beside.length > 0 ? centerOf(ofArrays) : null,
       access: { street, openFrom: isOpen ? rightOf(label ?? { x, w: 0 }) + 2 : Infinity, crossY: y - 3 },
-      lanesHeight: lanesIn(all) + storage.gap,
+      lanesHeight: lanesIn(all, placing.extras) + storage.gap,
       hasStorage: i === bands.length - 1 && zone.arrays.length > 0,
     };
     const placed = all.map((one, k) => groupLayoutOf(one, band, k === 0, placing));
-    y = bottomOf(placed[0].box) + lanesIn(all);
+    y = bottomOf(placed[0].box) + lanesIn(all, placing.extras);
     return placed;
   });
   const arrays = arrayBoxesOf(columns, y, street, placing);
   y = Math.max(y, ...arrays.map(bottomOf));
-  const stores = storeBoxesOf(zone.stores, insideOf(columns, measures), y);
+  const stores: StoreRow[] =
+    storage.beside.length > 0
+      ? [
+          {
+            ...ofStores,
+            y: y - storage.h,
+            h: storage.h,
+            ids: storage.beside,
+            columns: storage.beside.length,
+            place: 'beside',
+          },
+        ]
+      : storeRowsOf(storage.below, y, 'below');
   const bottom = Math.max(y, ...stores.map(bottomOf)) + (zone.site ? HEIGHTS.siteFoot : 0);
   return { zone, box: { x, w, y: top, h: bottom - top }, label, groups, arrays, stores };
 };
@@ -261,31 +336,36 @@ const withRuinsLast = (structure: Structure): Structure => ({
 
 const WITNESS_HEIGHT = 50;
 
-/**
- * `room` has a corner if the layout is one of several in a picture. The `w` and `h` of the result are its right and its
- * bottom edge.
- */
-export const pictureLayoutOf = (whole: Structure, room: Size | Box, measures: Measures): PictureLayout => {
-  const box = { x: 0, y: 0, ...room };
-  const moved = withWitnessBetween(whole);
+/** The `h` of the result is greater than that of `size` if the picture has to scroll. */
+export const pictureLayoutOf = (whole: Structure, size: Size, measures: Measures): PictureLayout => {
+  const box = { x: 0, y: 0, ...size };
+  const isGapNarrow = measures.between < 2 * TARGET;
+  const moved = isGapNarrow ? { owner: undefined, structure: whole } : withWitnessBetween(whole);
   const beside = zoneColumns(moved.structure, box, measures);
   const { zones: columns, areStacked } = beside.areStacked
     ? zoneColumns(withRuinsLast(whole), box, measures)
     : beside;
   const structure = areStacked ? whole : moved.structure;
   const span = { x: box.x + measures.margin, w: box.w - 2 * measures.margin };
-  const row = serviceRowOf(structure.services, span, box.y);
+  const row = serviceRowOf(structure.services, span, structure.widest.service);
   const hasLane = structure.services !== null || structure.switches.length > 0;
-  const top = hasLane ? row.lanes.working + BELOW_LANE : box.y + 2;
-  const bottom = storesHeightOf(structure.outside, span.w) + Math.min(6, measures.margin);
+  const top = hasLane
+    ? row.lanes.working + BELOW_LANE[structure.switches.length > 0 ? 'withSwitches' : 'without']
+    : 2;
+  const foot = measures.isFixed ? 2 : Math.min(6, measures.margin);
   const stacks = areStacked ? [columns] : columns.map((zone) => [zone]);
-  const { context, height, seating } = fitHeight(stacks, bottomOf(box) - top - bottom, structure, measures);
+  const { context, height, seating } = fitHeight(
+    { stacks, span, height: box.h - top - foot },
+    structure,
+    measures,
+  );
+  const outside = outsideOf(span, context);
   const placing = { ...context, waitingY: row.lanes.waiting };
   const zones = stacks.flatMap((stack) => {
     const hostHeight = hostHeightIn(stack, height, context);
     let y = top;
     return stack.map((one, i) => {
-      const zone = zoneLayoutOf(one, y + (measures.heading ?? 0), i === 0 && !measures.isTopClosed, {
+      const zone = zoneLayoutOf(one, y, i === 0, {
         ...placing,
         hostHeight,
       });
@@ -298,13 +378,13 @@ export const pictureLayoutOf = (whole: Structure, room: Size | Box, measures: Me
   return {
     ...row,
     w: rightOf(box),
-    h: top + height + bottom,
+    h: top + height + storesHeightOf(outside) + foot,
     zones,
     areStacked,
-    outside: storeBoxesOf(structure.outside, span, top + height, STORE.maxOutside),
+    outside: storeRowsOf(outside, top + height, 'outside'),
     gaps,
     witness:
-      areStacked || !moved.owner
+      areStacked || !moved.owner || !context.extras.hasLine
         ? null
         : {
             ...insideGap(gaps[0]),
@@ -315,7 +395,7 @@ export const pictureLayoutOf = (whole: Structure, room: Size | Box, measures: Me
           },
     switches: switchBoxesOf(zones, row.lanes.working, rightOf(box) - measures.margin, placing),
     seating,
-    hasCopies: context.extras.hasCopies,
+    extras: context.extras,
     measures,
   };
 };
@@ -337,10 +417,15 @@ export const arraysIn = (layout: PictureLayout): ArrayBox[] => [
   ...groupsIn(layout).flatMap(({ belt }) => belt ?? []),
 ];
 
-export const storeBoxesIn = ({ zones, outside }: PictureLayout): StoreBox[] => [
+export const storeRowsIn = ({ zones, outside }: PictureLayout): StoreRow[] => [
   ...zones.flatMap(({ stores }) => stores),
   ...outside,
 ];
 
 /** Whether each host of a group has its own line down to the storage. Otherwise its paths appear in the spare lane when needed. */
-export const hasPathLines = ({ line, storageY }: GroupLayout): boolean => line.isSpread && storageY !== null;
+export const hasPathLines = ({ line, storageY, storageX, spareLanes }: GroupLayout): boolean =>
+  line.isSpread &&
+  storageY !== null &&
+  storageX === null &&
+  spareLanes.length > 0 &&
+  spareLanes[0].y > line.y;

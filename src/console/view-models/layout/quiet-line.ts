@@ -7,6 +7,7 @@ import { formatQuantity } from '../../../lib/format/format.ts';
 import { centerOf, rightOf, type Box, type Span } from './geometry.ts';
 import { pack, roomFor, withoutSpan } from './pack.ts';
 import { TARGET, type HostGroup } from './structure.ts';
+import type { Extras } from './heights.ts';
 
 export type LineLabel = Box & { text: string };
 
@@ -37,7 +38,8 @@ type Key = 'title' | 'networks' | 'witness';
 /** The forms of a label, the longest first. An empty text stands for an icon. */
 type Wanted = { key: Key; texts: string[]; widths: number[] };
 
-const wantedBy = ({ title, networks, witness }: HostGroup): Wanted[] => {
+/** With `isFull`, the line also has the labels of the spare lane, so the networks are only an icon. */
+const wantedBy = ({ title, networks, witness }: HostGroup, isFull: boolean): Wanted[] => {
   const label = (key: Key, texts: string[], beside: number): Wanted => ({
     key,
     texts,
@@ -48,7 +50,13 @@ const wantedBy = ({ title, networks, witness }: HostGroup): Wanted[] => {
     ...(witness === null ? [] : [label('witness', [witness, 'Witness', ''], TARGET)]),
     ...(networks === null
       ? []
-      : [label('networks', networks > 0 ? [formatQuantity(networks, 'network'), ''] : [''], PADDING)]),
+      : [
+          label(
+            'networks',
+            networks > 0 && !isFull ? [formatQuantity(networks, 'network'), ''] : [''],
+            PADDING,
+          ),
+        ]),
   ];
 };
 
@@ -108,9 +116,9 @@ const compact = (wanted: readonly Wanted[], span: Span, count: number): Placed =
 
 type LineInput = Span & { group: HostGroup; columns: readonly Span[]; rows: number };
 
-export const quietLineOf = (input: LineInput, y: number): QuietLine => {
+export const quietLineOf = (input: LineInput, y: number, { hasLine, hasSpareLane }: Extras): QuietLine => {
   const { x, w, group, columns, rows } = input;
-  const wanted = wantedBy(group);
+  const wanted = hasLine ? wantedBy(group, !hasSpareLane) : [];
   const below = rows === 1 ? spread(wanted, { x, w }, columns) : null;
   const { joints, labels } = below ?? compact(wanted, { x, w }, group.hosts.length);
   const labelOf = (key: Key): LineLabel | null => {

@@ -5,6 +5,7 @@
  */
 import { sumOf } from '../../../lib/format/numbers.ts';
 import type { Box } from './geometry.ts';
+import { MIN_SQUARE } from './structure.ts';
 
 export type Seating = {
   /** The heights that the row of a healthy machine may have, the roomiest first. Without any, it is always a square. */
@@ -18,16 +19,18 @@ export type Seating = {
   minSquare: number;
 };
 
-/** `hasNews`: the machine has a state to report. `isAwaited`: a wire ends at it, so it must keep its name. */
-export type Occupant = { hasNews: boolean; isAwaited: boolean };
+/** `hasNews`: the machine has a state to report. `isAwaited`: a wire ends at it, so it must keep its name.
+ * `isBrief`: its name and state fit in one line. */
+export type Occupant = { hasNews: boolean; isAwaited: boolean; isBrief?: boolean };
 
 /** `sharers` are awaited machines that found no row. Their wires end at this one. */
 export type Seat<T> = Box & { occupant: T; isSquare: boolean; sharers: T[] };
 
 /** The gap below a row. */
 export const ROW_GAP = 2;
-/** Squares shrink to this size before any is left out. */
-const SMALLEST_SQUARE = 5;
+
+/** The height of the line that counts the machines of a host. */
+export const COUNT_HEIGHT = 18;
 
 /** A form gives the height of each occupant's row, or 0 for a square. */
 type Form = (occupant: Occupant) => number;
@@ -35,9 +38,10 @@ type Form = (occupant: Occupant) => number;
 const formsOf = ({ plainRows, tallRows, row }: Seating): Form[] => {
   const form =
     (plain: number, news: number, awaited = news): Form =>
-    ({ hasNews, isAwaited }) => {
-      if (isAwaited) return hasNews ? awaited : plain || row;
-      return hasNews ? news : plain;
+    ({ hasNews, isAwaited, isBrief }) => {
+      const line = plain || row;
+      const height = hasNews ? (isAwaited ? awaited : news) : isAwaited ? line : plain;
+      return isBrief ? Math.min(height, line) : height;
     };
   return [
     ...plainRows.map((plain) => form(plain, tallRows[0])),
@@ -82,7 +86,7 @@ const seated = <T extends Occupant>(
 
 /**
  * The last resort. Awaited machines get the rows that fit, and the last row also stands for the other awaited ones. All
- * remaining machines are squares that shrink to fit, and those that still do not fit are left out.
+ * remaining machines are squares that shrink to fit. If they would get too small, none has a seat, and the host counts them.
  */
 const crowded = <T extends Occupant>(
   occupants: readonly T[],
@@ -90,17 +94,17 @@ const crowded = <T extends Occupant>(
   { row, tallRows, square }: Seating,
 ): Seat<T>[] => {
   const awaited = occupants.filter(({ isAwaited }) => isAwaited);
-  const forSquares = heightOfSquares(occupants.length - 1, body, square / 2);
-  const height = tallRows.at(-1)! <= body.h ? tallRows.at(-1)! : row;
+  const forSquares = heightOfSquares(occupants.length - 1, body, Math.max(square / 2, MIN_SQUARE));
+  const isTall =
+    (awaited.length * row + forSquares > body.h || awaited.some(({ isBrief }) => !isBrief)) &&
+    tallRows.at(-1)! + Math.min(forSquares, COUNT_HEIGHT) <= body.h;
+  const height = isTall ? tallRows.at(-1)! : row;
   const named = awaited.slice(0, Math.max(1, Math.floor((body.h - forSquares) / height)));
   const others = occupants.filter((one) => !named.includes(one));
   const room = body.h - named.length * height;
   let side = square;
-  while (side > SMALLEST_SQUARE && heightOfSquares(others.length, body, side) > room) side -= 1;
-  const drawn = new Set([
-    ...named,
-    ...others.slice(0, Math.max(0, Math.floor(room / side)) * perRow(body, side)),
-  ]);
+  while (side > MIN_SQUARE && heightOfSquares(others.length, body, side) > room) side -= 1;
+  const drawn = new Set(heightOfSquares(others.length, body, side) <= room ? occupants : named);
   const seats = seated(
     occupants.filter((one) => drawn.has(one)),
     body,

@@ -8,18 +8,18 @@ export type Lanes = { waiting: number; working: number };
 export type ServiceRowLayout = { tiles: Box[]; lanes: Lanes };
 
 /** The people stand on a tile, and are part of its box. */
-const TILE = { top: 4, h: 57, minWidth: 120, gap: 6 };
+const TILE = { top: 4, h: 57, minWidth: 120, padding: 18, gap: 6 };
 const TILES = { min: 3, max: 6 };
 
 const LANES: Lanes = { waiting: 72, working: 90 };
 const WITHOUT_SERVICES: Lanes = { waiting: 0, working: 14 };
 
-/** `services` is null for a picture without the row. */
-export const serviceRowOf = (services: number | null, span: Span, top = 0): ServiceRowLayout => {
-  const { waiting, working } = services === null ? WITHOUT_SERVICES : LANES;
-  const lanes = { waiting: top + waiting, working: top + working };
+/** `services` is null for a picture without the row. Fewer tiles give the `widest` name more room. */
+export const serviceRowOf = (services: number | null, span: Span, widest = 0): ServiceRowLayout => {
+  const lanes = services === null ? WITHOUT_SERVICES : LANES;
   if (services === null) return { tiles: [], lanes };
-  const fitting = clamp(Math.floor((span.w + TILE.gap) / (TILE.minWidth + TILE.gap)), TILES.min, TILES.max);
+  const width = Math.max(TILE.minWidth, widest + TILE.padding);
+  const fitting = clamp(Math.floor((span.w + TILE.gap) / (width + TILE.gap)), TILES.min, TILES.max);
   const columns = divideEvenly(span, Math.min(services, fitting), TILE.gap);
-  return { tiles: columns.map((column) => ({ ...column, y: top + TILE.top, h: TILE.h })), lanes };
+  return { tiles: columns.map((column) => ({ ...column, y: TILE.top, h: TILE.h })), lanes };
 };

@@ -1,31 +1,32 @@
-/** Places equipment and backup stores in rows: those of a site below its arrays, and all others below the whole picture. */
+/** Places equipment and backup stores in rows: those of a site below or beside its arrays, and all others below the whole picture. */
 import type { ServerId, StoreId } from '../../../simulation/domain/ids.ts';
-import { divideEvenly, type Box, type Span } from './geometry.ts';
+import type { Box, Span } from './geometry.ts';
 
 export type RowId = StoreId | ServerId;
-export type StoreBox = Box & { id: RowId };
+
+/** `columns` is the number of stores in a full row. */
+export type StoreRow = Box & { ids: RowId[]; columns: number; place: 'outside' | 'below' | 'beside' };
 
 /** `gap` lies above each row, and holds the wires of its stores. */
 export const STORE = { h: 24, gap: 8, minWidth: 230, maxOutside: 380 };
 
-const perRowIn = (width: number): number => Math.max(1, Math.floor(width / STORE.minWidth));
+type RowsInput = { ids: readonly RowId[] | undefined; span: Span; isOneRow: boolean };
 
-export const storesHeightOf = (ids: readonly RowId[] = [], width: number): number =>
-  Math.ceil(ids.length / perRowIn(width)) * (STORE.h + STORE.gap);
+const columnsOf = ({ ids = [], span, isOneRow }: RowsInput): number =>
+  Math.max(1, isOneRow ? ids.length : Math.min(ids.length, Math.floor(span.w / STORE.minWidth)));
 
-/** Stores that are narrower than their share of the span stand in its middle. */
-export const storeBoxesOf = (
-  ids: readonly RowId[] = [],
-  span: Span,
-  top: number,
-  maxWidth = Infinity,
-): StoreBox[] => {
-  const perRow = Math.min(ids.length, perRowIn(span.w));
-  const columns = divideEvenly(span, perRow, STORE.gap);
-  return ids.map((id, i) => {
-    const column = columns[i % perRow];
-    const w = Math.min(column.w, maxWidth);
-    const y = top + STORE.gap + Math.floor(i / perRow) * (STORE.h + STORE.gap);
-    return { id, x: column.x + (column.w - w) / 2, y, w, h: STORE.h };
-  });
+export const storesHeightOf = (input: RowsInput): number =>
+  Math.ceil((input.ids?.length ?? 0) / columnsOf(input)) * (STORE.h + STORE.gap);
+
+export const storeRowsOf = (input: RowsInput, top: number, place: StoreRow['place']): StoreRow[] => {
+  const [{ ids = [], span }, columns] = [input, columnsOf(input)];
+  return Array.from({ length: Math.ceil(ids.length / columns) }, (_, i) => ({
+    x: span.x,
+    w: span.w,
+    y: top + STORE.gap + i * (STORE.h + STORE.gap),
+    h: STORE.h,
+    ids: ids.slice(i * columns, (i + 1) * columns),
+    columns,
+    place,
+  }));
 };

@@ -16,7 +16,9 @@ export type HostGroup = {
   /** The group belongs to a cluster that has nodes in several sites. */
   isStretched: boolean;
   /** A storage pool inside the hosts. `copies` is the number of lines that the copies of a volume need. */
-  pool: { id: ArrayId; copies: number } | null;
+  pool: { id: ArrayId; copies: number; hasDrives: boolean } | null;
+  /** The name of a frame around the hosts, such as a room of a story. */
+  room?: string;
   /** The number of spare lanes below the quiet line. */
   spareLanes: number;
 };
@@ -40,9 +42,13 @@ export type Structure = {
   /** The virtual machines of a host: normally, and after the loss of one other host or site. */
   machines: { typical: number; max: number };
   /** The width of the longest name of a host, and of a virtual machine. */
-  widest: { host: number; machine: number };
+  widest: { host: number; machine: number; service?: number };
   /** With `ifRoom`, the disks are drawn only if no virtual machine loses its name for them. */
   disks: { count: number; shown: boolean | 'ifRoom' };
+  /** Nothing is clicked or reported there, so the drives of a pool and the quiet line may give way. */
+  mayLoseLine?: boolean;
+  /** The first spare lane is left out even where there is room, and its labels stand on the quiet line. */
+  lacksSpareLane?: boolean;
 };
 
 /** The lengths in which pictures differ, in pixels at a smallest font of 12 px. */
@@ -69,10 +75,8 @@ export type Measures = {
   hasNames: boolean;
   /** The gap between groups that stand side by side, if it has to hold more than a street. */
   groupGap?: number;
-  /** The height that stays free above each zone. */
-  heading?: number;
-  /** Text may stand anywhere above the hosts, so that wires reach all streets from the left. */
-  isTopClosed?: boolean;
+  /** The picture cannot scroll, so squares shrink, and a host may only count its virtual machines. */
+  isFixed?: boolean;
 };
 
 /** The size of a pointer target (WCAG 2.2), and thus the height of a lane with labels. */
@@ -81,6 +85,9 @@ export const TARGET = 24;
 /** The width of the place where a pile of waiting work lies, and of one that has given way to the text beside it. */
 export const BAY = 26;
 export const NARROW_BAY = 14;
+
+/** Smaller squares cannot be told apart. */
+export const MIN_SQUARE = 10;
 
 /** The least height of a row with two lines of text, including the gap below it. */
 export const TWO_LINES = 32;

@@ -11,10 +11,11 @@ const WORDS = { failure: 'Failed', power: 'No power', fire: 'Destroyed', attack:
 /** `captions` has the longest first. */
 export const equipmentAppearance = (server: Server, { tables, at }: DatacenterState) => {
   const { down, outside } = server.equipment!;
-  if (!down) return { status: 'ok' as const, captions: [outside ? 'Outside service' : 'Equipment'] };
+  if (!down)
+    return { status: 'ok' as const, fate: '', captions: [outside ? 'Outside service' : 'Equipment'] };
   const due = equipmentReturnOf(server, [...tables.faults.values()]);
   const until = due === null ? [] : [`${WORDS[down]}, back in ${timeLeftText(due - at)}`];
-  return { status: 'error' as const, captions: [...until, WORDS[down]] };
+  return { status: 'error' as const, fate: WORDS[down].toLowerCase(), captions: [...until, WORDS[down]] };
 };
 
 export const aboutEquipment = (equipment: NonNullable<Server['equipment']>): string =>

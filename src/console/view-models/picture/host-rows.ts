@@ -6,7 +6,7 @@ import type { HostId } from '../../../simulation/domain/ids.ts';
 import type { Node } from '../../../simulation/domain/records/failover-cluster.ts';
 import { type Host } from '../../../simulation/domain/records/hardware.ts';
 import { clusterDiagnosisIn } from '../../store/selectors/blocked.ts';
-import type { DatacenterState } from '../../store/datacenter-store.ts';
+import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';
 import { usedMemory } from '../../store/selectors/hosts/host-memory.ts';
 import { shownState } from '../../store/selectors/clusters/node-state.ts';
 import { UPDATE_STAGES } from '../../../simulation/domain/hosts/update-stages.ts';
@@ -68,10 +68,13 @@ export const NO_POWER = 'No power';
 
 export const ENCRYPTED = 'Encrypted';
 
+export const isContaining = ({ faults }: Tables): boolean =>
+  faults.values().some(({ work }) => work?.stage === 'containing');
+
 /** An attacked host is reinstalled while the attack is contained. */
 const damagedAppearance = ({ damage }: Host, { tables }: DatacenterState): HostAppearance => {
   if (damage === 'destroyed') return { ...appearanceOf('failed', 'Destroyed', 'Destroyed'), isRuin: true };
-  return [...tables.faults.values()].some(({ work }) => work?.stage === 'containing')
+  return isContaining(tables)
     ? appearanceOf('moving', 'Being reinstalled after the attack', 'Reinstalling')
     : appearanceOf('failed', 'Encrypted by ransomware', ENCRYPTED);
 };

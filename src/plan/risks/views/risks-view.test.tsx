@@ -70,7 +70,7 @@ const opened = (
         onTab={() => {}}
         onSetup={() => {}}
         onAgenda={() => {}}
-        onPresent={() => {}}
+
         drawWatched={() => null}
         drawFigures={() => null}
         validation={null}

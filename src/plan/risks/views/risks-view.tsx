@@ -24,11 +24,10 @@ import { useAnalysis, type AnalysisRun } from './use-analysis.ts';
 import { useWatching, type DrawWatched } from './use-watching.tsx';
 import { SupportEnd } from '../../components/plan-page/support-end.tsx';
 import { lazyComponent } from '../../../console/ui/loading/lazy.tsx';
-import type { PlayedTable } from '../model/table/to-present.ts';
 import { type Strike, FAILURE_KINDS } from '../../../simulation/domain/failures/strike.ts';
 import { type TableSource, type TableRun, useRiskTable } from './table/use-table.ts';
 import type { SetupStart } from '../../../console/features/setup/editor.ts';
-import type { RiskTable } from '../model/table/table.ts';
+import type { RiskTable, PlayedTable } from '../model/table/table.ts';
 import type { WatchFailure } from './risk-list.tsx';
 import { Assumptions } from './table/fold-contents.tsx';
 import { ProgressBar } from '../../../console/ui/controls/progress-bar.tsx';
@@ -60,7 +59,6 @@ type RisksViewProps = Pick<ViewProps, 'goTo' | 'tab' | 'onTab'> & {
   onImport: () => void;
   onSetup: (start: SetupStart) => void;
   onAgenda: () => void;
-  onPresent: (played: PlayedTable) => void;
 };
 
 const useActions = ({ result, isRunning, isRedacted, isBegun, start, cancel }: AnalysisRun): Action[] => {
@@ -139,17 +137,7 @@ const foldsOf = ({ run, table, goTo, facts, validation, onFigures, watch, applyi
   ];
 };
 
-const useTableActions = (
-  { table, setup }: TableRun,
-  props: RisksViewProps,
-  onFigures: () => void,
-): Action[] => [
-  {
-    id: 'present',
-    label: 'Present this plan',
-    disabled: table?.isComplete && table.services.length > 0 ? undefined : 'The table is not complete.',
-    run: () => props.onPresent({ table: table!, setup: setup! }),
-  },
+const useTableActions = ({ table }: TableRun, props: RisksViewProps, onFigures: () => void): Action[] => [
   { id: 'setup', label: 'Change services in Setup…', run: () => props.onSetup({ section: 'services' }) },
   { id: 'figures', label: 'Change all figures…', run: onFigures },
   { id: 'agenda', label: 'Agenda for this datacenter…', run: props.onAgenda },

@@ -17,27 +17,26 @@ import { amountText } from '../../../simulation/domain/business-figures/amount-t
 import type { PlanOption } from '../../../plan/options/model/option.ts';
 import { cellText } from '../../../plan/risks/model/table/text.ts';
 import { SAMPLE_NAMES } from '../../../testing/picture/film-cases.ts';
+import {
+  type FailureKind,
+  FAILURE_KINDS,
+  FAILURE_LABELS,
+} from '../../../simulation/domain/failures/strike.ts';
 
 /** What the audience reads as a beat ends, besides the labels of the picture. */
-const textOf = ({ result, figures, board }: Beat): string =>
-  [
-    result,
-    ...[...figures, ...(board?.sums ?? [])].flatMap((one) => [
-      one.label,
-      one.value,
-      'detail' in one ? one.detail : '',
-    ]),
-    board?.heading,
+const textOf = ({ result, figures, board: own, sideBoard }: Beat): string => {
+  const board = own ?? sideBoard;
+  const parts = [
+    ...figures,
+    ...(board?.sums ?? []),
     ...(board?.columns ?? []),
-    ...(board?.rows ?? []).flatMap(({ label, detail, cells }) => [
-      label,
-      detail,
-      ...cells.map(({ value }) => value),
-    ]),
-    board?.note,
-  ]
-    .filter(Boolean)
-    .join(' ');
+    ...(board?.rows ?? []).flatMap((row) => [row, ...row.cells]),
+  ];
+  const texts = parts.flatMap((it) =>
+    typeof it === 'string' ? it : ['label', 'value', 'detail'].map((key): unknown => Reflect.get(it, key)),
+  );
+  return [result, board?.heading, ...texts, board?.note].filter(Boolean).join(' ');
+};
 
 const plain = (text: string): string => text.replaceAll(/\s/g, ' ');
 
@@ -59,17 +58,16 @@ const MAX_WORDS = 90;
 const faultsOf = ({ decision, texts }: ReturnType<typeof talkAbout>): string[] => {
   const [best, [today]] = [bestIn(decision)!, decision.options];
   const amount = (value: number) => amountText(value, decision.currency);
-  const timesOf = ({ results }: PlanOption) =>
-    Object.values(results).map(({ cell }) =>
-      cell.misses.lostWork && !cell.misses.downtime && cell.downtimeMs !== null
-        ? cellText(cell).loss!
-        : cellText(cell).time.replace('~', ''),
-    );
+  const timeOf = ({ results }: PlanOption, failure: FailureKind) =>
+    cellText(results[failure]!.cell).time.replace('~', '');
   const shown = decision.isAssumed ? [best] : [today, best];
   const expected = {
-    'Six failures': shown.flatMap(timesOf),
+    'Six failures': FAILURE_KINDS.flatMap((failure) => [
+      `${FAILURE_LABELS[failure]} ${timeOf(shown[0], failure)}`,
+      timeOf(best, failure),
+    ]),
     Options: decision.options.length > 1 ? shown.map(({ bill }) => amount(bill.total)) : [],
-    Decision: [best.bill.now, best.bill.perYear, best.bill.total].map(amount),
+    Decision: [best.bill.now || best.bill.total, best.bill.perYear, best.bill.total].map(amount),
   };
   return [
     ...Object.entries(expected).flatMap(([title, parts]) =>
@@ -100,13 +98,13 @@ it('given the wholesaler, then a failure without a copy is played today and with
   const { texts } = talkAbout(productDatacenter('wholesaler'), { alreadyOwned: true });
   expect(Object.keys(texts)).toEqual([
     'Today',
-    'Failure',
-    'Same failure',
+    'Fire today',
+    'Fire afterward',
     'Six failures',
     'Options',
     'Decision',
   ]);
-  expect([texts.Failure, texts['Same failure']]).toEqual([
+  expect([texts['Fire today'], texts['Fire afterward']]).toEqual([
     expect.stringMatching(/^No copy of .* is left/),
     expect.stringMatching(/ is back after /),
   ]);
@@ -117,7 +115,7 @@ it('given an import from VMware, then staying is among the options, and the deci
   expect([faultsOf(talk), talk.texts.Options, talk.texts.Decision]).toEqual([
     [],
     expect.stringContaining('Stay on VMware'),
-    expect.stringContaining('This is a budget'),
+    expect.stringContaining('Please budget'),
   ]);
 });
 

@@ -64,7 +64,6 @@ export const framing = (
   tables: Tables,
   { sides, rooms = [] }: Camera,
   interests: readonly string[],
-  maxHosts = MAX_HOSTS,
 ): StageFrame[] => {
   const frames = topologyOf(tables, null).frames.map((frame) => ({
     ...frame,
@@ -74,17 +73,17 @@ export const framing = (
   const chosen = ofSides(sides, frames, tables);
   const panels = chosen.length > 0 ? chosen : frames;
   const all = panels.flatMap(({ hosts }) => hosts);
-  if (panels.length === 1 && all.length <= maxHosts)
+  if (panels.length === 1 && all.length <= MAX_HOSTS)
     return [{ ...panels[0], label: frames.length > 1 && sides.length === 1 ? sides[0].label : '' }];
-  if (panels.length <= MAX_SIDE_BY_SIDE.panels && all.length <= Math.min(maxHosts, MAX_SIDE_BY_SIDE.hosts))
+  if (panels.length <= MAX_SIDE_BY_SIDE.panels && all.length <= MAX_SIDE_BY_SIDE.hosts)
     return withYears(panels, tables);
   const hostOf = (id: string) =>
     panels.find(({ cluster }) => cluster === id)?.hosts[0] ??
     all.find((host) => host === (lookUpId(tables.vms, id)?.lastHost ?? id));
   const host = interests.map(hostOf).find(Boolean) ?? all[0];
   const panel = panels.find(({ hosts }) => hosts.includes(host))!;
-  const first = Math.floor(panel.hosts.indexOf(host) / maxHosts) * maxHosts;
-  const hosts = panel.hosts.slice(first, first + maxHosts);
+  const first = Math.floor(panel.hosts.indexOf(host) / MAX_HOSTS) * MAX_HOSTS;
+  const hosts = panel.hosts.slice(first, first + MAX_HOSTS);
   const [own, outside] = [panel.hosts.length - hosts.length, tables.hosts.size - panel.hosts.length];
   const hidden = [
     own > 0 && `${formatCount(own)} of its hosts`,

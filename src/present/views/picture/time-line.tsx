@@ -1,9 +1,8 @@
 /** A timeline chart: a red bar for each outage or loss, and a vertical line for each key instant. */
-import { Fragment, useRef } from 'react';
+import { Fragment } from 'react';
 import type { TimeLine } from '../../../simulation/domain/replay/story.ts';
-import { spreadApart } from '../../../console/view-models/layout/geometry.ts';
-import { positionStyleOf, textWidth } from './geometry.ts';
-import { useSize } from './use-size.ts';
+import { spreadApart, type Box } from '../../../console/view-models/layout/geometry.ts';
+import { type Pane, usePane } from '../../../console/features/map/use-pane.ts';
 import './time-line.css';
 
 const MARK = { h: 8, gap: 2 };
@@ -12,9 +11,22 @@ const LANE = { max: 24, text: 5, bar: 9 };
 const LABEL_SCALE = 1.2;
 const MIN_BAR = 0.5;
 
-export function TimeLineChart({ line: { lanes, marks } }: { line: TimeLine }) {
-  const ref = useRef<HTMLDivElement>(null);
-  const { w, h } = useSize(ref);
+/** Lengths are in units of `--u`. This is the smallest font in them, and a pixel of the text measure. */
+const FONT_SIZE = 2.5;
+const PIXEL = FONT_SIZE / 12;
+
+const inUnits = (length: number): string => `calc(${length.toFixed(2)} * var(--u))`;
+
+const positionStyleOf = ({ x, y, w, h }: Box) => ({
+  left: inUnits(x),
+  top: inUnits(y),
+  width: inUnits(w),
+  height: inUnits(h),
+});
+
+function Chart({ line: { lanes, marks }, pane }: { line: TimeLine; pane: Pane }) {
+  const [w, h] = [pane.w, pane.h].map((length) => (length * FONT_SIZE) / pane.em);
+  const textWidth = (text: string) => 1.03 * pane.measure(text, true) * PIXEL;
   const times = [
     ...lanes.flatMap(({ spans }) => spans.flatMap(({ from, to }) => [from, to])),
     ...marks.map(({ at }) => at),
@@ -33,7 +45,7 @@ export function TimeLineChart({ line: { lanes, marks } }: { line: TimeLine }) {
     MARK.gap,
   );
   return (
-    <div ref={ref} className="stage-picture stage-time-line">
+    <>
       <i data-line="axis" style={positionStyleOf({ x: 0, y: axis, w, h: 0 })} />
       {lanes.map(({ label, text, spans }, i) => {
         const y = top + i * laneHeight + (laneHeight - LANE.text - LANE.bar) / 2;
@@ -72,6 +84,15 @@ export function TimeLineChart({ line: { lanes, marks } }: { line: TimeLine }) {
           </p>
         </Fragment>
       ))}
+    </>
+  );
+}
+
+export function TimeLineChart({ line }: { line: TimeLine }) {
+  const { ref, pane } = usePane();
+  return (
+    <div ref={ref} className="stage-picture stage-time-line">
+      {pane && <Chart line={line} pane={pane} />}
     </div>
   );
 }

@@ -1,13 +1,21 @@
 /** The verdict of the votes, and the tally of each side of a split. */
+import type { Label } from '../../../console/features/map/drawing/labels.ts';
+import type { HostId } from '../../../simulation/domain/ids.ts';
+import {
+  type ClusterHealth,
+  clusterHealthIn,
+} from '../../../console/store/selectors/clusters/cluster-health.ts';
 import { formatQuantity } from '../../../lib/format/format.ts';
-import type { ClusterHealth } from '../../../console/store/selectors/clusters/cluster-health.ts';
-import { centerOf } from '../../../console/view-models/layout/geometry.ts';
-import { picturePartOf, TONES } from '../../../console/view-models/picture/part-state.ts';
 import type { SidePart } from '../../../console/view-models/picture/quorum-parts.ts';
-import { looseSidesOf } from './host-areas.ts';
-import type { StageLabel } from './marks.ts';
-import { cellOf, isAboutHeartbeats, type PlacedPanel } from './panel.ts';
-import type { StageServer } from './servers.ts';
+import type { StageFrame } from './framing.ts';
+import type { PictureParts } from '../../../console/view-models/picture/parts.ts';
+import type { Audience } from './audience.ts';
+import { hasLostFiles } from '../../../console/store/selectors/storage/shown-stores.ts';
+import { isAboutVotes, isPlain, isAboutHeartbeats } from './view.ts';
+import { picturePartOf } from '../../../console/view-models/picture/part-state.ts';
+
+/** A label for the lane below some hosts. */
+export type StageNote = Label & { hosts: readonly HostId[] };
 
 /** With `hasShrunk`, the cluster no longer counts its dead nodes. "3 of 3 votes" would then read as if none had failed. */
 const verdictsOf = ({ stop, deciding, votes, total, need }: ClusterHealth, hasShrunk: boolean): string[] => {
@@ -21,33 +29,51 @@ const verdictsOf = ({ stop, deciding, votes, total, need }: ClusterHealth, hasSh
   return [`${stop === null ? '' : `${state}: `}${count}, ${need} needed`, count];
 };
 
-export const tallyOf = (side: SidePart, { rooms, votes, view }: PlacedPanel): string[] => {
-  const others = rooms.filter((room) => room.side && room.side !== side);
-  if (isAboutHeartbeats(view) && votes?.up && others.length === 1 && others[0].label !== '')
-    return [`No heartbeat from ${others[0].label}`, 'No heartbeat'];
+const tallyOf = (side: SidePart): StageNote => {
   const count = `${side.votes} of ${formatQuantity(side.total, 'vote')}`;
   const stopped = side.votes < side.need ? 'no majority' : 'stopped';
   const result = side.state === 'fine' ? 'majority' : side.state === 'atRisk' ? 'forced' : stopped;
-  return [`${count}: ${result}`, count, `${side.votes} of ${side.total}`];
+  const texts = [`${count}: ${result}`, count, `${side.votes} of ${side.total}`];
+  return { part: side, texts, hosts: side.hosts, ...(side.state === 'fine' && { tone: 'good' }) };
 };
 
-export const toneOfSide = ({ state }: SidePart) => (state === 'fine' ? 'good' : TONES[state]);
+/** Returns the health of a cluster while its votes explain what is happening, and otherwise null. */
+export const votingIn = (
+  { cluster }: StageFrame,
+  { sides }: PictureParts,
+  { state, view }: Audience,
+): ClusterHealth | null => {
+  const health = clusterHealthIn(state).find(({ id }) => id === cluster);
+  if (!health) return null;
+  const isDecided = health.up && !(view.isLive && health.deciding) && sides.length === 0;
+  const isWrecked = state.tables.disasters.size > 0 && hasLostFiles(state);
+  return isAboutVotes(view) || !(isPlain(view) || isDecided || isWrecked) ? health : null;
+};
 
-/** Returns the labels for the quiet line. A side that is a room has its tally beside the room's name instead. */
-export const voteLabels = (panel: PlacedPanel, servers: readonly StageServer[]): StageLabel[] => {
-  const { votes, rooms, plan } = panel;
-  const tallies = looseSidesOf(panel).map((side) => ({
-    part: side,
-    tone: toneOfSide(side),
-    texts: tallyOf(side, panel),
-    x: centerOf(cellOf(panel, side.hosts[0])?.box ?? plan.lanes[0]),
-  }));
-  if (!votes || tallies.length > 0 || rooms.some(({ side }) => side)) return tallies;
-  const part = picturePartOf(votes.id, 'cluster', 'Cluster', {
-    state: votes.up ? 'fine' : 'halted',
+/** With more sides, there is no room for their votes. Each host then shows what it has lost. */
+export const MAX_SIDES = 4;
+
+export const voteNotesOf = (
+  frame: StageFrame,
+  { sides, rooms }: PictureParts,
+  health: ClusterHealth,
+  { state, view }: Audience,
+): StageNote[] => {
+  const roomOf = (side: SidePart) =>
+    frame.rooms.find(({ hosts }) => hosts.includes(state.tables.hosts.get(side.hosts[0])!.name))?.label;
+  if (sides.length === 2 && isAboutHeartbeats(view) && health.up && sides.every(roomOf))
+    return sides.map((part, i) => ({
+      part,
+      hosts: part.hosts,
+      tone: 'warning',
+      texts: [`No heartbeat from ${roomOf(sides[1 - i])}`, 'No heartbeat'],
+    }));
+  if (sides.length > 0 && sides.length <= MAX_SIDES) return sides.map(tallyOf);
+  const part = picturePartOf(`${health.id}.votes`, 'cluster', 'Cluster', {
+    state: health.up ? 'fine' : 'halted',
     word: '',
   });
-  const hasShrunk = votes.votes === votes.total && servers.some(({ isOff }) => isOff);
-  const lane = plan.lanes.find((_, i) => rooms[i].site?.state !== 'failed') ?? plan.lanes[0];
-  return [{ part, tone: TONES[part.state], texts: verdictsOf(votes, hasShrunk), x: centerOf(lane) }];
+  const hasShrunk = health.votes === health.total && health.members < health.nodes;
+  const hosts = rooms.find((site) => site.state === 'fine' && site.hosts.length > 0)?.hosts ?? frame.hosts;
+  return [{ part, hosts, texts: verdictsOf(health, hasShrunk), use: 'note' }];
 };

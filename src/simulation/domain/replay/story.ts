@@ -5,6 +5,7 @@ import type { CostPlan } from '../business-figures/plan.ts';
 import type { Scenario } from '../scenario.ts';
 import type { SimMs } from '../units.ts';
 import type { Insurance } from './insurance.ts';
+import type { FailureKind } from '../failures/strike.ts';
 
 /** `film`: slow while the cluster decides, fast while machines boot. */
 export type Pace = number | 'film';
@@ -33,16 +34,36 @@ export const BOARD_NAMES = [
 ] as const;
 export type BoardName = (typeof BOARD_NAMES)[number];
 
+export const CELL_VERDICTS = ['met', 'missed', 'noCopy'] as const;
+export const ROW_LOOKS = ['quiet', 'large'] as const;
+
 /** A cell with an `amount` has a bar. */
-export type BoardCell = { value: string; amount?: number; tone?: 'load' | 'error' | 'good' };
+export type BoardCell = {
+  value: string;
+  amount?: number;
+  tone?: 'load' | 'error' | 'good';
+  detail?: string | undefined;
+  verdict?: (typeof CELL_VERDICTS)[number] | undefined;
+};
+
+export type BoardColumn = { label: string; detail?: string | undefined; proposed?: boolean | undefined };
+
+export type BoardRow = {
+  label: string;
+  detail?: string;
+  cells: BoardCell[];
+  isSum?: true;
+  failure?: FailureKind | undefined;
+  look?: (typeof ROW_LOOKS)[number] | undefined;
+};
 
 /** Figures that are shown in place of the datacenter. `note` says what they are based on. */
 export type Board = {
   heading?: string;
   /** Large amounts above the rows. */
   sums?: { label: string; value: string; detail?: string }[];
-  columns?: string[];
-  rows: { label: string; detail?: string; cells: BoardCell[]; isSum?: true }[];
+  columns?: (string | BoardColumn)[];
+  rows: BoardRow[];
   note?: string;
 };
 
@@ -59,10 +80,12 @@ export type Camera = {
   rooms?: StoryRoom[];
   /** For an audience that is not technical: no disks, networks or votes, unless `detail` names them. */
   isPlain?: boolean;
-  /** Memory is the subject: each host is a tank, and each machine is as large as its memory. */
+  /** Memory is the subject, so each host shows how much of it is in use. */
   hasMemory?: boolean;
   /** The name of the virtual machine whose screen and ping are shown beside the picture. */
   connect?: string | undefined;
+  /** The names of the parts that are drawn as new, and of the machines whose replicas are. */
+  added?: string[] | undefined;
 };
 
 /** `amount` is the number behind `value`, for bars. `of`: what is measured, such as `cost of SERVER01`; empty if it is fixed. */
@@ -108,6 +131,8 @@ export type Scene = {
   plan?: CostPlan & PlanText;
   /** A named board, or that of the details `cost` and `plan`. */
   board?: Board;
+  /** A table that stands beside the picture. */
+  sideBoard?: Board;
   /** With the boards `closing` and `average`, which follow the cost of an hour that the audience chooses. */
   insurance?: Insurance;
   /** With the detail `timeline`: shown in place of the datacenter at the end of the scene. */

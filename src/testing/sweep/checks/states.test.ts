@@ -106,7 +106,7 @@ describe('given a node that has just lost its power', () => {
   const SLIPS: Record<string, Slip> = {
     'tile of a machine': ({ tile }) => (tile.tone = 'stopped'),
     'machine in the list': ({ list }) => (list.status = 'running'),
-    'users on the stage': ({ stage }) => (stage!.users = null),
+    'machine on the stage': ({ stage }) => (stage!.state = 'fine'),
     'machine in PowerShell': ({ cmdlet }) => (cmdlet.status = 'Running'),
     'host of a machine': ({ cmdlet }) => (cmdlet.host = 'host:2'),
     'host in the picture': (_, { picture }) => (picture.state = 'fine'),

@@ -22,7 +22,6 @@ import { standsOn } from '../../../console/view-models/picture/moves.ts';
 import { tileAppearance } from '../../../console/view-models/picture/tile-appearance.ts';
 import { consoleOf } from '../../../console/view-models/testing/datacenter.ts';
 import { statusAppearance } from '../../../console/view-models/vm-status-appearance.ts';
-import { drawingOf, WIDE } from '../../../present/views/picture/drawing.ts';
 import { EVERYTHING } from '../../../present/views/picture/framing.ts';
 import { accessText } from '../../../console/features/storage/lun-columns.tsx';
 import { hyperVState } from '../../../powershell/hyper-v/objects/machine.ts';
@@ -30,10 +29,10 @@ import { hostRows } from '../../../console/store/selectors/hosts/host-rows.ts';
 import { lunRows } from '../../../console/store/selectors/storage/lun-rows.ts';
 import type { VmCondition } from '../../../console/store/selectors/vms/vm-condition.ts';
 import { vmRows, type VmRow } from '../../../console/store/selectors/vms/vm-rows.ts';
-import { voters } from '../../../console/store/selectors/clusters/voters.ts';
 import type { Status } from '../../../console/ui/controls/status-badge.tsx';
 import { untrueInReport } from './reports.ts';
 import { says } from '../phrases.ts';
+import { stagePanelsOf } from '../../../present/views/picture/panels.ts';
 
 const withId = <T extends { id: string }>(all: readonly T[], id: string) => all.find((one) => one.id === id);
 
@@ -42,8 +41,11 @@ export const shownOf = (engine: Engine) => {
   const lab = consoleOf(engine);
   const state = lab.state();
   const view = { camera: EVERYTHING, selected: null, newsSince: Infinity, isLive: true };
-  const { panels } = drawingOf({ state, outage: null, voters: voters(lab.store) }, view, WIDE);
-  const [onStage, servers] = [panels.flatMap((it) => it.machines), panels.flatMap((it) => it.servers)];
+  const rows = stagePanelsOf({ state, outage: null }, view).flatMap((it) => it.rows);
+  const servers = rows.map(({ id, look }) => ({ id, state: look.state }));
+  const onStage = rows.flatMap(({ id: host, tiles }) =>
+    tiles.flatMap((it) => (it.kind === 'tile' ? { id: it.id, state: it.look.state, host } : [])),
+  );
   const vmReadings: VmReading[] = answer(engine, 'vmStatuses', {});
   const hostReadings: HostReading[] = answer(engine, 'hostStatuses', {});
   const down = downIn(state);
@@ -54,7 +56,7 @@ export const shownOf = (engine: Engine) => {
       list: statusAppearance(row, state),
       tile: { ...tileAppearance(vm, state), host: standsOn(vm, state.tables), marks: marksOn(vm.id, state) },
       isCountedDown: down.includes(vm),
-      stage: onStage.find((one) => one.vm === vm),
+      stage: withId(onStage, vm.id),
       cmdlet: withId(vmReadings, vm.id)!,
     };
   });
@@ -231,10 +233,9 @@ const ofLooks = (one: Case, condition: VmCondition) => {
  * Skips members of guest clusters: the stage shows them by their role in that cluster, whose application the users work
  * with.
  */
-const ofStage = ({ vm, shown: { stage, tile } }: Case, condition: VmCondition): Record<string, boolean> => {
+const ofStage = ({ vm, shown: { stage, tile } }: Case): Record<string, boolean> => {
   if (!stage || vm.guestCluster !== null) return {};
-  const users = condition === 'available' ? 'working' : condition === 'stopped' ? null : 'waiting';
-  return { 'machine on the stage': stage.state === tile.state, 'users on the stage': stage.users === users };
+  return { 'machine on the stage': stage.state === tile.state };
 };
 
 /** After a failure, pictures leave a machine on the node where it last ran, although a node in another site may own its group. */
@@ -251,7 +252,7 @@ const ofMachine = (one: Case, condition: VmCondition): string[] => {
   const place = vmHost(vm.phase) ?? row.place;
   const statements = {
     ...ofLooks(one, condition),
-    ...ofStage(one, condition),
+    ...ofStage(one),
     // A machine waiting for its turn in a failover is not counted.
     'count of machines that are down':
       condition === 'recovering' || isCountedDown === (condition === 'failed'),
@@ -269,7 +270,7 @@ const ofMachine = (one: Case, condition: VmCondition): string[] => {
     () =>
       `${vm.name} is ${condition} (${vm.phase.kind}), and shows as "${tile.word}" (${tile.tone}) on ${tile.host} in the picture, ` +
       `"${list.text}" (${list.status}) on ${row.place} in the list, and ${cmdlet.status} on ${cmdlet.host} in PowerShell; ` +
-      `its users on the stage are ${stage?.users ?? 'not shown'}`,
+      `on the stage it is ${stage?.state ?? 'not shown'}`,
   );
 };
 
@@ -292,9 +293,7 @@ const isWorking = (host: Host, world: World): boolean => {
 const ofHostOnStage = (host: Host, { stage, picture }: ShownHost): boolean =>
   !stage ||
   stage.state === picture.state ||
-  // The stage has one line for the state and the warnings of a host. The picture has two.
-  (stage.state === 'atRisk' && picture.state === 'fine') ||
-  // For a node that is cut off, the stage shows its machines still running, and a wall between the sides.
+  // For a node that is cut off, the stage shows its machines still running, and the votes of each side.
   (stage.state === 'fine' && host.cuts.length > 0 && host.power.kind === 'on');
 
 const ofHost = (host: Host, world: World, shown: ShownHost): string[] => {

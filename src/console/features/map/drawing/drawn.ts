@@ -45,6 +45,9 @@ export const drawnOf = ({ scene, layout, rows, disks, work, clock, notesIn }: Dr
   );
   const prefix = sharedPrefix(scene.frames.flatMap(({ places }) => places.names.vms));
   const context = { ...scene, seating: layout.seating, awaited, piled, prefix, clock };
+  // The outline of a chosen machine would hide the color of its state.
+  const isChosen = (it: NodeRow['tiles'][number]) =>
+    it.kind === 'tile' && it.look.tone === 'ok' && scene.chosen?.includes(it.id);
   const storage = { scene, layout, disks, piled };
   const hosts = hostBoxesIn(layout).flatMap((box) => {
     const row = rows.find(({ id }) => id === box.id);
@@ -55,6 +58,9 @@ export const drawnOf = ({ scene, layout, rows, disks, work, clock, notesIn }: Dr
     hosts,
     arrays: arraysIn(layout).map((box) => drawArray(box, { ...storage, notes: notesIn?.(box, hosts) ?? [] })),
     piled,
-    onPath: ways.flatMap(({ tone, to }) => (tone === 'chosen' ? to! : [])),
+    onPath: [
+      ...ways.flatMap(({ tone, to }) => (tone === 'chosen' ? to! : [])),
+      ...rows.flatMap(({ tiles }) => tiles.flatMap((it) => (isChosen(it) ? it.id : []))),
+    ],
   };
 };

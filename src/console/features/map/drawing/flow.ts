@@ -1,16 +1,16 @@
 /** Lays the flow of work, the heartbeats and moving memory over the drawn hosts and arrays. */
 import { heartbeatSigns } from '../../../view-models/flow/cluster-marks.ts';
-import type { Flow } from '../../../view-models/flow/flow.ts';
 import { joinMarks, type FlowMarks } from '../../../view-models/flow/marks.ts';
 import { memoryMarks } from '../../../view-models/flow/memory-marks.ts';
 import { flowPlacesOf, type PlacedMachine } from '../../../view-models/flow/places.ts';
 import { workMarks } from '../../../view-models/flow/work-marks.ts';
 import { centerOf, type Point } from '../../../view-models/layout/geometry.ts';
 import type { MoveAnimation } from '../trips.ts';
-import type { Drawn } from './drawn.ts';
+import type { Drawn, PictureWork } from './drawn.ts';
 import type { DrawnHost } from './hosts.ts';
 import { transfersIn } from './memory.ts';
 import { restoreMarksOf } from './restores.ts';
+import type { PlacedStore } from './stores.ts';
 
 const machinesIn = ({ box, seats }: DrawnHost): PlacedMachine[] =>
   [...seats.filter(({ isSquare }) => isSquare), ...seats.filter(({ isSquare }) => !isSquare)].flatMap(
@@ -25,14 +25,18 @@ const machinesIn = ({ box, seats }: DrawnHost): PlacedMachine[] =>
         })),
   );
 
-/** `flow` is null for a picture without services. `tiles` are the keys of its tiles. */
-export const flowMarksOf = (drawn: Drawn, flow: Flow | null, tiles: readonly string[]): FlowMarks => {
+/** `work` is null for a picture without services. */
+export const flowMarksOf = (
+  drawn: Drawn,
+  work: PictureWork | null,
+  stores: readonly PlacedStore[],
+): FlowMarks => {
   const { layout, hosts } = drawn;
   return joinMarks([
-    ...(flow ? [workMarks(flow, tiles, flowPlacesOf(layout, hosts.flatMap(machinesIn)))] : []),
-    ...(flow ? [{ signs: heartbeatSigns(flow.beats, layout) }] : []),
+    ...(work ? [workMarks(work.flow, work.tiles, flowPlacesOf(layout, hosts.flatMap(machinesIn)))] : []),
+    ...(work ? [{ signs: heartbeatSigns(work.flow.beats, layout) }] : []),
     ...transfersIn(drawn).map((placed) => memoryMarks(placed, layout)),
-    ...restoreMarksOf(drawn),
+    ...restoreMarksOf(drawn, stores),
   ]);
 };
 

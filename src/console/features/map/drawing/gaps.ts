@@ -1,13 +1,13 @@
 /** Fills the gap between two sites with their link, and with the replication of arrays and virtual machines. */
 import type { HostId } from '../../../../simulation/domain/ids.ts';
-import { bottomOf, centerOf, type Box } from '../../../view-models/layout/geometry.ts';
+import { bottomOf, centerOf, type Box, overlaps } from '../../../view-models/layout/geometry.ts';
 import { insideGap, type PictureLayout, type ZoneLayout } from '../../../view-models/layout/layout.ts';
 import { TARGET } from '../../../view-models/layout/structure.ts';
-import type { PicturePart } from '../../../view-models/picture/part-state.ts';
+import type { PicturePart, PartState } from '../../../view-models/picture/part-state.ts';
 import type { ReplicaFlow } from '../../../view-models/picture/replica-flows.ts';
 import type { SiteLinkPart } from '../../../view-models/picture/sites.ts';
-import { inAllFrames, type MapScene } from '../scene.ts';
-import { partLabelOf, placeLabels, type Label, type PlacedLabel } from './labels.ts';
+import { inAllFrames, type MapScene, type GroupProps } from '../scene.ts';
+import { partLabelOf, placeLabels, type Label, type PlacedLabel, widthOf } from './labels.ts';
 import { gapOfCopy } from './storage.ts';
 
 /** A line across a gap, with its label. `heads` is the site that its arrow points to, if it has one. */
@@ -32,36 +32,77 @@ const replicationOf = (part: PicturePart, heads: Crossing['heads'], use?: 'note'
 });
 
 /** The height of a replication's label in an upright gap, where its state is a second line, and the space that each takes. */
-const UPRIGHT = { label: 34, pitch: 48 };
+const UPRIGHT = { label: 34, line: 14, pitch: 56 };
 
-/** The link is level with the quiet line, and the first replication with the arrays. Further ones begin at the top. */
+const WORST_FIRST: PartState[] = ['failed', 'atRisk', 'moving', 'halted', 'fine'];
+
+/** A label has its state in up to two lines below its name. One that is too wide for the gap is only an icon. */
+const crossingIn = (
+  gap: Box,
+  { part, use, heads, texts }: Wanted,
+  top: number,
+  scene: MapScene,
+): Crossing => {
+  const inside = insideGap(gap);
+  const fits = (text: string) => scene.measure(text, part.state !== 'fine') <= gap.w;
+  const name = texts.at(-1)!;
+  const lines = fits(part.word) ? 1 : 2;
+  const isWhole = fits(name) && part.word.split(' ').every(fits);
+  const h = isWhole ? UPRIGHT.line * (1 + lines) + 6 : TARGET;
+  const box = { ...inside, y: top + UPRIGHT.label - h, h };
+  return {
+    label: { ...box, part, use, text: isWhole ? name : '' },
+    line: { ...gap, y: top + UPRIGHT.label + 2, h: 0 },
+    heads,
+  };
+};
+
+/**
+ * The link is level with the quiet line, and the first replication with the arrays. Further ones begin at the top. A plain or
+ * crowded picture has only the worst of them.
+ */
 const upright = (
   gap: Box,
   link: Wanted | undefined,
   copies: readonly Wanted[],
-  layout: PictureLayout,
+  { layout, scene }: Omit<GroupProps, 'group'>,
 ): Crossing[] => {
   const inside = insideGap(gap);
+  if (!layout.extras.hasLine || scene.detail === 'plain' || inside.w < 2 * TARGET)
+    return [...copies, ...(link ? [link] : [])]
+      .sort((a, b) => WORST_FIRST.indexOf(a.part.state) - WORST_FIRST.indexOf(b.part.state))
+      .slice(0, 1)
+      .map((worst) => crossingIn(gap, worst, gap.y + gap.h / 2 - UPRIGHT.label, scene));
   const { y } = layout.zones[0].groups[0].line;
-  const crossing = ({ part, use, heads, texts }: Wanted, box: Box, lineY: number): Crossing => ({
-    label: { ...box, part, use, text: texts.at(-1)! },
-    line: { ...gap, y: lineY, h: 0 },
-    heads,
-  });
-  const tops = copies.map((_, i) =>
-    i === 0 ? bottomOf(gap) - UPRIGHT.pitch : gap.y + (i - 1) * UPRIGHT.pitch,
-  );
-  const isFree = (top: number, i: number) =>
-    i === 0 ? top >= y + TARGET / 2 - 0.5 : top + UPRIGHT.pitch <= (layout.witness?.y ?? y - TARGET / 2);
-  return [
-    ...(link ? [crossing(link, { ...inside, y: y - TARGET / 2, h: TARGET }, y)] : []),
-    ...copies.flatMap((copy, i) => {
-      const top = isFree(tops[i], i) ? tops[i] : i === 0 ? y + TARGET / 2 : null;
-      return top === null
-        ? []
-        : crossing(copy, { ...inside, y: top, h: UPRIGHT.label }, top + UPRIGHT.label + 2);
-    }),
+  const lane = { ...inside, y: y - TARGET / 2, h: TARGET };
+  const tops = [
+    bottomOf(gap) - UPRIGHT.label - 14,
+    y + TARGET / 2,
+    ...copies.map((_, i) => gap.y + UPRIGHT.line + i * UPRIGHT.pitch),
   ];
+  const name =
+    link && [link.texts.at(-1)!, 'Link'].find((text) => widthOf(text, link.part, scene) - 6 <= lane.w);
+  const all: Crossing[] = link
+    ? [
+        {
+          label: { ...lane, part: link.part, use: link.use, text: name ?? '' },
+          line: { ...gap, y, h: 0 },
+          heads: null,
+        },
+      ]
+    : [];
+  for (const copy of copies) {
+    const taken = [...all.map(({ label }) => label), ...(layout.witness ? [layout.witness] : [])];
+    const isFree = ({ label, line }: Crossing) =>
+      line.y <= bottomOf(gap) && !taken.some((box) => overlaps(box, label));
+    all.push(
+      ...tops
+        .map((top) => crossingIn(gap, copy, top, scene))
+        .filter(isFree)
+        .slice(0, 1),
+    );
+  }
+  return all;
 };
 
 export const crossingsOf = (
@@ -90,7 +131,7 @@ export const crossingsOf = (
       return replicationOf(named, flow.sends ? (flow.isBack ? 'first' : 'second') : null, 'note');
     }),
   ];
-  if (!layout.areStacked) return upright(gap, link, copies, layout);
+  if (!layout.areStacked) return upright(gap, link, copies, { layout, scene });
   const all = [...(link ? [link] : []), ...copies];
   const lane = { ...gap, y: gap.y + (gap.h - TARGET) / 2, h: TARGET };
   return placeLabels(all, lane, [lane], scene).map((label) => ({

@@ -13,6 +13,8 @@ import {
 } from '../../../view-models/layout/seats.ts';
 import type { NodeRow, OutlineRow, TileRow } from '../node-rows.ts';
 import { rowTextsOf, type RowContext, type RowTexts } from './row-texts.ts';
+import type { MapScene } from '../scene.ts';
+import { formatQuantity } from '../../../../lib/format/format.ts';
 
 export type HostNote = { tone: Status; text: string };
 type Machine = Occupant & { tile: TileRow | OutlineRow };
@@ -27,17 +29,20 @@ export type DrawnHost = {
   free: Box;
   notes: HostNote[];
   hasGauge: boolean;
+  /** Waiting work lies beside its name. */
+  hasPile: boolean;
   /** The height that the notes leave. */
   room: number;
 };
 
-export type HostContext = RowContext & {
-  seating: Seating;
-  awaited: readonly string[];
-  piled: readonly string[];
-  selected: string | null;
-  clock: ClockText;
-};
+export type HostContext = RowContext &
+  Pick<MapScene, 'detail' | 'chosen'> & {
+    seating: Seating;
+    awaited: readonly string[];
+    piled: readonly string[];
+    selected: string | null;
+    clock: ClockText;
+  };
 
 const LINE = 16;
 const NOTE_GAP = 2;
@@ -47,7 +52,7 @@ export const STUMP = { min: 42, share: 0.55, above: 6 };
 
 /** Returns the notes of a host, the most important first. */
 const notesOf = (row: NodeRow, clock: ClockText): HostNote[] => {
-  const { look, heartbeats, countdown, removedAt, platform, links, tiles } = row;
+  const { look, heartbeats, countdown, removedAt, note, links, tiles } = row;
   const plain = (text: string | false | null): HostNote[] => (text ? [{ tone: 'ok', text }] : []);
   const drawsReplicas = tiles.some(({ kind }) => kind === 'replica' || kind === 'former');
   return [
@@ -56,7 +61,7 @@ const notesOf = (row: NodeRow, clock: ClockText): HostNote[] => {
     ...links.warnings.map((text): HostNote => ({ tone: 'warning', text })),
     ...plain(heartbeats && `${heartbeats.missed} of ${heartbeats.threshold} heartbeats missed`),
     ...plain(removedAt !== null && `Found unreachable at ${clock(removedAt)}`),
-    ...plain(platform),
+    ...plain(note),
     ...row.replicas.flatMap(({ tone, short }) =>
       tone === 'ok' && drawsReplicas ? [] : { tone, text: short },
     ),
@@ -88,17 +93,20 @@ const turnOf = (tile: TileRow | OutlineRow, { look }: NodeRow): number => {
 
 /** A machine that moves or is selected keeps its name like an awaited one. All of these get a second line if their state needs it. */
 const machineOf = (tile: TileRow | OutlineRow, row: NodeRow, { w }: Box, context: HostContext): Machine => {
-  const { awaited, piled, selected } = context;
+  const { awaited, piled, selected, chosen, detail } = context;
   const isAwaited =
     tile.kind === 'tile' &&
     (awaited.includes(tile.id) ||
       tile.transfer !== null ||
       tile.look.store !== undefined ||
-      tile.id === selected);
-  if (!isAwaited || hasNews(tile, row)) return { tile, isAwaited, hasNews: hasNews(tile, row) };
+      tile.id === selected ||
+      chosen?.includes(tile.id) === true);
+  const tells = hasNews(tile, row) && (isAwaited || detail !== 'plain');
+  if (tile.kind !== 'tile' || (tells ? !detail : !isAwaited)) return { tile, isAwaited, hasNews: tells };
   const input = { tile, isAwaited, hasNews: false, hasPile: piled.includes(tile.id), sharers: 0 };
   const { isWhole, title } = rowTextsOf(input, { w, h: 0 }, context);
-  return { tile, isAwaited, hasNews: tile.look.tone !== 'ok' && !(isWhole && title === tile.name) };
+  const isBrief = isWhole && title === tile.name;
+  return { tile, isAwaited, isBrief, hasNews: tells || (tile.look.tone !== 'ok' && !isBrief) };
 };
 
 const withTexts = (seat: Seat<Machine>, context: HostContext): MachineSeat => {
@@ -112,9 +120,18 @@ const withTexts = (seat: Seat<Machine>, context: HostContext): MachineSeat => {
   };
 };
 
+/** Stands for the machines that have no seat. */
+const countOf = ({ tiles }: NodeRow, width: number, measure: MeasureText): HostNote => {
+  const { length } = tiles.filter(({ kind }) => kind === 'tile');
+  const text = length > 0 ? formatQuantity(length, 'machine') : formatQuantity(tiles.length, 'replica');
+  return { tone: 'ok', text: measure(text) <= width ? text : formatQuantity(length || tiles.length, 'VM') };
+};
+
 /** The machines of a destroyed host stand above its stump. */
-export const bodyOf = ({ look }: NodeRow, { body, y, h }: HostBox): HostBox['body'] =>
-  look.isRuin ? { ...body, y: y + STUMP.above, h: Math.max(0, h - STUMP.above - STUMP.min) } : body;
+export const bodyOf = ({ look }: NodeRow, { body, y, h, pool }: HostBox): HostBox['body'] =>
+  look.isRuin
+    ? { ...body, y: y + STUMP.above, h: Math.max(0, h - STUMP.above - Math.max(STUMP.min, pool?.h ?? 0)) }
+    : body;
 
 export const drawHost = (row: NodeRow, box: HostBox, context: HostContext): DrawnHost => {
   const { seating, measure, clock } = context;
@@ -131,7 +148,9 @@ export const drawHost = (row: NodeRow, box: HostBox, context: HostContext): Draw
       occupants.filter((one) => !one.isAwaited).length / Math.max(1, Math.floor(body.w / seating.square)),
     ) *
       seating.square +
-    sumOf(occupants, (one) => (one.isAwaited ? (one.hasNews ? seating.tallRows.at(-1)! : seating.row) : 0));
+    sumOf(occupants, (one) =>
+      one.isAwaited ? (one.hasNews && !one.isBrief ? seating.tallRows.at(-1)! : seating.row) : 0,
+    );
   const first = all[0] && all[0].tone !== 'ok' ? heights[0] : 0;
   const reserved = [first + gauge, first].find((height) => minimum + height <= body.h) ?? 0;
   const seats = seatsOf(occupants, { ...body, h: body.h - reserved }, seating).map((seat) =>
@@ -142,6 +161,13 @@ export const drawHost = (row: NodeRow, box: HostBox, context: HostContext): Draw
   const free = { ...body, y: top, h: Math.max(0, bottomOf(body) - top) };
   const hasGauge = gauge > 0 && first + gauge <= free.h + 1;
   let room = free.h + 1 - (hasGauge ? gauge : 0);
-  const notes = all.filter((_, i) => heights[i] <= room && (room -= heights[i]) >= 0);
-  return { row, box, seats, free, notes, hasGauge, room };
+  const count = seats.length < occupants.length ? [countOf(row, body.w, measure)] : [];
+  // The stump of a destroyed host has room for the count.
+  const notes = row.look.isRuin
+    ? count
+    : [...count, ...all].filter((one) => {
+        const height = heightOf(one, body.w, measure);
+        return height <= room && (room -= height) >= 0;
+      });
+  return { row, box, seats, free, notes, hasGauge, room, hasPile: context.piled.includes(row.id) };
 };

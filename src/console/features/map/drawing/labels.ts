@@ -5,6 +5,7 @@ import { TARGET } from '../../../view-models/layout/structure.ts';
 import type { PicturePart } from '../../../view-models/picture/part-state.ts';
 import { SITE_DESTROYED, SITE_LOST } from '../../../view-models/picture/sites.ts';
 import type { MapScene } from '../scene.ts';
+import type { Status } from '../../../ui/controls/status-badge.tsx';
 
 export type Label = {
   part: PicturePart;
@@ -15,9 +16,11 @@ export type Label = {
   near?: number;
   /** `echo`: the keyboard reaches the part elsewhere. `note`: it cannot be selected. */
   use?: 'echo' | 'note' | undefined;
+  /** Without it, the color is that of the part's state. */
+  tone?: Status | undefined;
 };
 
-export type PlacedLabel = Box & Pick<Label, 'part' | 'use'> & { text: string };
+export type PlacedLabel = Box & Pick<Label, 'part' | 'use' | 'tone'> & { text: string };
 
 /** The width that a label needs besides its text: an icon, and padding. */
 const BESIDE_TEXT = 35;
@@ -37,7 +40,11 @@ export const partLabelOf = (part: PicturePart, more: Partial<Label> = {}): Label
 });
 
 export const widthOf = (text: string, { id, state }: PicturePart, scene: MapScene): number =>
-  text === '' ? TARGET : scene.measure(text, state !== 'fine') + BESIDE_TEXT + (scene.markWidth?.(id) ?? 0);
+  text === ''
+    ? TARGET
+    : scene.measure(text, state !== 'fine' || scene.detail !== undefined) +
+      BESIDE_TEXT +
+      (scene.markWidth?.(id) ?? 0);
 
 /** `free` is the part of the lane that labels may use. Labels that find no place are left out. */
 export const placeLabels = (
@@ -53,11 +60,21 @@ export const placeLabels = (
     return { near, widths: keepsName ? widths.with(-1, Math.min(widths.at(-1)!, longest)) : widths };
   });
   return pack(wanted, free).flatMap((place, i) => {
-    const { part, use } = labels[i];
-    return place ? { ...lane, x: place.x, w: place.w, part, use, text: forms[i][place.form] } : [];
+    const { part, use, tone } = labels[i];
+    return place ? { ...lane, x: place.x, w: place.w, part, use, tone, text: forms[i][place.form] } : [];
   });
 };
 
 /** Returns the label of a part that has a box of its own, such as a site. It is as wide as its text, or else cut. */
 export const labelIn = (part: PicturePart, box: Box, scene: MapScene): PlacedLabel =>
-  placeLabels([partLabelOf(part, { keepsName: true })], box, [box], scene)[0];
+  placeLabels(
+    [
+      partLabelOf(part, {
+        keepsName: true,
+        tone: part.kind === 'site' && part.state === 'halted' ? 'error' : undefined,
+      }),
+    ],
+    box,
+    [box],
+    scene,
+  )[0];

@@ -6,6 +6,7 @@ import type { MeasureText, Size } from '../../../view-models/layout/geometry.ts'
 import { ROW_GAP } from '../../../view-models/layout/seats.ts';
 import { BAY, NARROW_BAY, TWO_LINES } from '../../../view-models/layout/structure.ts';
 import type { TileRow } from '../node-rows.ts';
+import type { MapScene } from '../scene.ts';
 
 /** The width of a row's padding, of its application's glyph, of a state icon, and of the gap between two texts. */
 export const WIDTHS = { padding: 12, glyph: 22, shape: 15, gap: 4 };
@@ -20,12 +21,18 @@ export type RowTexts = Status & Trim & { title: string; hasTwoLines: boolean; is
 /** `sharers` is the number of further machines whose wires end at this row. */
 type RowInput = { tile: TileRow; hasNews: boolean; isAwaited: boolean; hasPile: boolean; sharers: number };
 
-export type RowContext = { measure: MeasureText; prefix: string };
+export type RowContext = Pick<MapScene, 'measure' | 'detail'> & { prefix: string };
 
 export const hasTwoLinesIn = ({ h }: Size): boolean => h + ROW_GAP >= TWO_LINES;
 
 const wordOf = ({ look, role }: TileRow): string =>
   look.tone === 'ok' ? role.replace(/^./, (first) => first.toUpperCase()) : look.word;
+
+const leftOf = ({ look }: TileRow): string => (look.tone !== 'ok' && (look.left || look.more)) || '';
+
+/** Returns the whole name and the brief one. */
+const namesOf = ({ name, briefName }: TileRow, sharers: number, prefix: string): string[] =>
+  [name, briefName ?? name.slice(prefix.length)].map((it) => (sharers > 0 ? `${it} +${sharers}` : it));
 
 const widthOf = (texts: Omit<RowTexts, 'isWhole'>, measure: MeasureText): number => {
   const { title, word, left, isLeftAbove, bay, hasGlyph, hasShape, hasTwoLines } = texts;
@@ -37,18 +44,18 @@ const widthOf = (texts: Omit<RowTexts, 'isWhole'>, measure: MeasureText): number
   return bay + WIDTHS.padding + (hasGlyph ? WIDTHS.glyph : 0) + text;
 };
 
-export const rowTextsOf = (input: RowInput, box: Size, { measure, prefix }: RowContext): RowTexts => {
+export const rowTextsOf = (input: RowInput, box: Size, { measure, prefix, detail }: RowContext): RowTexts => {
   const { tile, hasNews, isAwaited, hasPile, sharers } = input;
   const { look } = tile;
   const word = wordOf(tile);
   const hasTwoLines = (hasNews || sharers > 0) && word !== '' && hasTwoLinesIn(box);
-  const name = sharers > 0 ? `${tile.name} +${sharers}` : tile.name;
-  const names = [name, name.slice(prefix.length)];
+  const names = namesOf(tile, sharers, prefix);
+  const [name] = names;
 
   const plain = { bay: hasPile ? BAY : 0, hasGlyph: false, hasShape: word !== '' && look.tone !== 'busy' };
   const narrow = { ...plain, bay: hasPile ? NARROW_BAY : 0 };
   const bare = { ...narrow, hasShape: false };
-  const full = { word, left: (look.tone !== 'ok' && (look.left || look.more)) || '' };
+  const full = { word, left: leftOf(tile) };
   const brief = { word, left: look.briefLeft ?? '' };
   const above: Status = { ...brief, isLeftAbove: true };
 
@@ -69,9 +76,15 @@ export const rowTextsOf = (input: RowInput, box: Size, { measure, prefix }: RowC
     );
   if (whole) return whole;
   const last = { title: names[1], hasTwoLines, isWhole: false };
-  // An awaited machine drops nothing. A word that is too long is cut.
-  if (isAwaited && hasTwoLines) return { ...last, ...bare, ...above };
   const none = { word: '', left: '' };
   const parts = [...(look.left ? [{ word: '', left: look.left }] : []), { word, left: '' }, none];
+  // An audience never sees half a word, and rather the state than the countdown.
+  if (detail)
+    return (
+      firstOf(names, [plain, narrow, bare], [{ word, left: '' }], false) ??
+      firstOf(names, [plain, narrow, bare], parts, false) ?? { ...last, ...narrow, ...none, title: '' }
+    );
+  // An awaited machine drops nothing. A word that is too long is cut.
+  if (isAwaited && hasTwoLines) return { ...last, ...bare, ...above };
   return firstOf(names, [plain, narrow], parts, false) ?? { ...last, ...narrow, ...none };
 };

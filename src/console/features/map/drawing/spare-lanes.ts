@@ -3,7 +3,7 @@
  * one network with its cables. Each further lane has a pinned network.
  */
 import { sumOf } from '../../../../lib/format/numbers.ts';
-import { centerOf, rightOf, type Box, type Span } from '../../../view-models/layout/geometry.ts';
+import { centerOf, rightOf, type Box, type Span, overlaps } from '../../../view-models/layout/geometry.ts';
 import { hasPathLines, type GroupLayout } from '../../../view-models/layout/layout.ts';
 import { withoutSpan } from '../../../view-models/layout/pack.ts';
 import { TARGET } from '../../../view-models/layout/structure.ts';
@@ -118,6 +118,14 @@ const frameLabels = ({ group, layout, scene }: GroupProps): Label[] => {
 /** Each cable end stands beside the joint of its host or, where the joints are close together, in a row at the right. */
 const endsOf = ({ ends }: Bundle, lane: Box, { line, group }: GroupLayout): DrawnLane['ends'] => {
   const pitch = Math.min(TARGET, (lane.w - TARGET - 4) / ends.length);
+  const fixed = [line.title, line.networks, line.witness].flatMap((it) =>
+    it && overlaps(it, lane) ? it : [],
+  );
+  // On the quiet line, each end takes the place of its host's joint.
+  if (lane.y < line.y && (fixed.length > 0 || line.isSpread)) {
+    const w = Math.min(TARGET - 8, (line.joints.at(1) ?? Infinity) - line.joints[0]);
+    return ends.map((part) => ({ ...lane, part, w, x: line.joints[group.hosts.indexOf(part.host)] - w / 2 }));
+  }
   const hasRoom = line.isSpread && line.joints.at(-1)! + 1.5 * TARGET <= rightOf(lane);
   return ends.map((part, i) =>
     hasRoom
@@ -136,6 +144,14 @@ const pathLinesOf = ({ group, scene }: GroupProps) => {
   }));
 };
 
+/** Returns what labels must leave free on the quiet line: its own labels and joints, and what lies over the picture there. */
+const takenOn = (lane: Box, { group: { line }, scene }: GroupProps): Span[] =>
+  [
+    ...(scene.taken ?? []),
+    ...[line.title, line.networks, line.witness].flatMap((label) => label ?? []),
+    ...(scene.detail === 'plain' ? [] : line.joints).map((x) => ({ x: x - 6, y: line.y, w: 12, h: 1 })),
+  ].filter((box) => overlaps(box, lane));
+
 const laneOf = (
   lane: Box,
   bundle: Bundle | undefined,
@@ -147,8 +163,10 @@ const laneOf = (
   const wanted = bundle
     ? [{ ...bundle.label, near: (centerOf(ends[0]) + centerOf(ends.at(-1)!)) / 2 }, ...others]
     : others;
-  const paths = pathLinesOf(context);
-  const open = [...ends, ...paths.filter(({ isNeeded }) => isNeeded)].reduce<Span[]>(withoutSpan, [lane]);
+  const paths = lane.y < group.line.y ? [] : pathLinesOf(context);
+  const open = [...ends, ...takenOn(lane, context), ...paths.filter(({ isNeeded }) => isNeeded)].reduce<
+    Span[]
+  >(withoutSpan, [lane]);
   // Labels also leave the other storage paths free, unless they would have to be shortened for that.
   const beside = placeLabels(wanted, lane, paths.reduce<Span[]>(withoutSpan, open), scene);
   const isWhole =
@@ -176,14 +194,16 @@ export const spareLanesOf = (context: GroupProps, notes: readonly Label[]): Draw
     return use !== 'echo' && (isWanted || isShown(part, scene));
   });
   const labels = [
-    ...sideLabels(context),
+    ...(scene.notes?.filter(({ host }) => group.group.hosts.includes(host)) ?? sideLabels(context)),
     ...notes,
     ...named.map(({ label }) => label),
     ...frameLabels(context),
   ];
-  const [first, ...more] = group.spareLanes;
-  return [
-    laneOf(first, leading, labels, context),
-    ...pinned.map((bundle, i) => laneOf(more[i], bundle, [], context)),
-  ];
+  const [first, more] = [group.spareLanes.at(0), group.spareLanes.slice(1)];
+  return first
+    ? [
+        laneOf(first, leading, labels, context),
+        ...pinned.map((bundle, i) => laneOf(more[i], bundle, [], context)),
+      ]
+    : [];
 };

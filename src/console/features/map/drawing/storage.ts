@@ -11,12 +11,17 @@ import type { ArrayPart } from '../../../view-models/picture/storage-parts.ts';
 import type { DiskRow } from '../disk-rows.ts';
 import { inAllFrames, isShown, type MapScene } from '../scene.ts';
 import { partLabelOf, placeLabels, partTextsOf, type Label, type PlacedLabel } from './labels.ts';
+import { sum, sumOf } from '../../../../lib/format/numbers.ts';
 
-export type PlacedDisk = Box & { disk: DiskRow };
+export type PlacedDisk = Box & { disk: DiskRow; title?: string | undefined };
 export type DrawnArray = { box: ArrayBox; array: ArrayPart; disks: PlacedDisk[]; labels: PlacedLabel[] };
 
 /** In one row, each disk stands as close as possible below its owner. Disks without an owner stand at the right. */
-const placeDisks = (area: Box, disks: readonly DiskRow[], layout: PictureLayout): PlacedDisk[] => {
+const placeDisks = (
+  area: Box,
+  disks: readonly DiskRow[],
+  { layout, scene }: StorageContext,
+): PlacedDisk[] => {
   const perRow = Math.floor(area.w / TARGET);
   const sized = { y: area.y, w: TARGET, h: TARGET };
   if (disks.length > perRow)
@@ -26,15 +31,19 @@ const placeDisks = (area: Box, disks: readonly DiskRow[], layout: PictureLayout)
       x: area.x + (i % perRow) * TARGET,
       y: area.y + Math.floor(i / perRow) * TARGET,
     }));
+  const titled = disks.map(({ id }) => scene.diskTitles?.[id]);
+  const widths = titled.map((title) => (title ? TARGET + 10 + scene.measure(title) : TARGET));
+  const sizeOf = (disk: DiskRow, i = disks.indexOf(disk)) =>
+    sum(widths) <= area.w ? { ...sized, disk, w: widths[i], title: titled[i] } : { ...sized, disk };
   const hosts = hostBoxesIn(layout);
   const isDocked = ({ transfer }: DiskRow) => transfer === 'moves';
   const wanted = [...Map.groupBy(disks, (disk) => `${disk.host} ${isDocked(disk)}`).values()].map((own) => {
     const owner = hosts.find(({ id }) => id === own[0].host);
-    const w = own.length * TARGET;
+    const w = sumOf(own, (disk) => sizeOf(disk).w);
     return { own, w, x: owner ? (isDocked(own[0]) ? dockOf : centerOf)(owner) - w / 2 : area.x + area.w };
   });
   return spreadApart(wanted, area, 0).flatMap(({ own, x }) =>
-    own.map((disk, i) => ({ ...sized, disk, x: x + i * TARGET })),
+    own.map((disk, i) => ({ ...sizeOf(disk), x: x + sumOf(own.slice(0, i), (it) => sizeOf(it).w) })),
   );
 };
 
@@ -99,7 +108,7 @@ const labelsOf = (
 };
 
 export const drawArray = (box: ArrayBox, context: StorageContext): DrawnArray => {
-  const { scene, layout, disks, piled } = context;
+  const { scene, disks, piled } = context;
   const array = inAllFrames(scene.frames, ({ arrays }) => arrays).find(({ id }) => id === box.id)!;
   const bay = piled.includes(box.id) ? BAY : 0;
   const free = [{ x: box.label.x + bay, w: box.label.w - bay }];
@@ -107,7 +116,7 @@ export const drawArray = (box: ArrayBox, context: StorageContext): DrawnArray =>
   return {
     box,
     array,
-    disks: box.disks && !array.isRuin ? placeDisks(box.disks, own, layout) : [],
+    disks: box.disks && !array.isRuin ? placeDisks(box.disks, own, context) : [],
     labels: placeLabels(labelsOf(array, box, context), box.label, free, scene),
   };
 };

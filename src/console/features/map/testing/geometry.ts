@@ -2,7 +2,7 @@
 import type { HostId } from '../../../../simulation/domain/ids.ts';
 import type { UsedService } from '../../../../simulation/domain/services/work.ts';
 import type { DatacenterState } from '../../../store/datacenter-store.ts';
-import { flowOf } from '../../../view-models/flow/flow.ts';
+import { flowOf, atDeadHosts } from '../../../view-models/flow/flow.ts';
 import type { FlowMarks } from '../../../view-models/flow/marks.ts';
 import { memoryMarks } from '../../../view-models/flow/memory-marks.ts';
 import { awaitedIn } from '../../../view-models/flow/places.ts';
@@ -17,7 +17,12 @@ import {
   type Point,
   type Size,
 } from '../../../view-models/layout/geometry.ts';
-import { groupsIn, hostBoxesIn, pictureLayoutOf } from '../../../view-models/layout/layout.ts';
+import {
+  groupsIn,
+  hostBoxesIn,
+  pictureLayoutOf,
+  type PictureLayout,
+} from '../../../view-models/layout/layout.ts';
 import { ROW_GAP } from '../../../view-models/layout/seats.ts';
 import { BAY, FULL, TARGET } from '../../../view-models/layout/structure.ts';
 import { picturePartsOf } from '../../../view-models/picture/parts.ts';
@@ -31,12 +36,15 @@ import { bodyOf, type DrawnHost, type MachineSeat } from '../drawing/hosts.ts';
 import { memoryLabels, transfersIn } from '../drawing/memory.ts';
 import { WIDTHS } from '../drawing/row-texts.ts';
 import { spareLanesOf } from '../drawing/spare-lanes.ts';
-import { nodeRowsOf } from '../node-rows.ts';
+import { nodeRowsOf, type NodeRow, onDeadHosts } from '../node-rows.ts';
 import { placesOf } from '../places.ts';
 import { partsIn, type MapScene } from '../scene.ts';
 import { structureOf } from '../structure.ts';
+import { placedStoresOf, type PlacedStore, storeItemOf, storeWidthOf } from '../drawing/stores.ts';
+import { widthOf } from '../drawing/labels.ts';
+import { rowPlacesIn } from '../use-equipment.ts';
 
-const measure: MeasureText = (text, isBold) => text.length * (isBold ? 7.2 : 6.6);
+export const measure: MeasureText = (text, isBold) => text.length * (isBold ? 7.2 : 6.6);
 
 /** A box of the picture. `within` lists the things that contain it, the innermost first. */
 type Thing = Box & { name: string; within: string[] };
@@ -60,6 +68,7 @@ const thingsIn = (
     flowsBetween(state.tables, hostsOfZone(layout.zones[gap]), hostsOfZone(layout.zones[gap + 1]));
   return [
     ...layout.tiles.map((box, i) => thing(`tile ${tiles[i]}`, box)),
+    ...placedStoresOf(layout, state, measure).map((store) => thing(store.id, store)),
     ...layout.switches.map((box) => thing(box.id, box)),
     ...(layout.witness ? [thing('witness', layout.witness)] : []),
     ...layout.zones.flatMap(({ zone, label }) => (label ? thing(zone.site!.id, label) : [])),
@@ -67,6 +76,7 @@ const thingsIn = (
       crossingsOf(i, flowsIn(i), layout, scene).map(({ label }) => thing(`label of ${label.part.id}`, label)),
     ),
     ...groupsIn(layout).flatMap((group) => [
+      ...(group.label ? [thing(`room ${group.group.room}`, group.label)] : []),
       ...[group.line.title, group.line.networks, group.line.witness].flatMap((label) =>
         label ? thing(`label "${label.text}"`, label) : [],
       ),
@@ -165,7 +175,7 @@ const strayPiles = (
       .find(({ occupant: { tile } }) => tile.kind === 'tile' && tile.id === name);
     const named =
       drawn.arrays.find(({ box }) => box.id === of)?.box.label ?? things.find((it) => it.name === name)!;
-    const isInBay = dots.length > 0 && dots.every((dot) => contains({ ...named, w: BAY }, dot));
+    const isInBay = dots.length > 0 && dots.every((dot) => contains({ ...named, w: BAY + 3 }, dot));
     return isInBay && !seat?.isSquare && drawn.piled.includes(of) ? [] : `the pile at ${of} is not in a bay`;
   });
 
@@ -246,6 +256,110 @@ const strayMemory = (drawn: Drawn): string[] =>
     ];
   });
 
+/** No label is narrower than its text. Only a name that is longer than a computer's may end in an ellipsis. */
+const cutLabels = (drawn: Drawn, scene: MapScene, state: DatacenterState): string[] => {
+  const { layout, arrays } = drawn;
+  const labels = [
+    ...arrays.flatMap((array) => array.labels),
+    ...groupsIn(layout).flatMap((group) =>
+      spareLanesOf({ group, layout, scene }, []).flatMap((lane) => lane.labels),
+    ),
+  ];
+  const stores = placedStoresOf(layout, state, measure);
+  const unplaced = (scene.stores ?? []).filter(({ id }) => !stores.some(({ ids }) => ids.includes(id)));
+  const isMixed = ({ ids }: PlacedStore) => new Set(ids.map((id) => storeItemOf(id, state)!.fate)).size > 1;
+  return [
+    ...labels.flatMap(({ text, part, w }) =>
+      text.length <= 15 && widthOf(text, part, scene) > w + 0.5 ? `"${text}" is cut` : [],
+    ),
+    ...stores.flatMap((it) =>
+      storeWidthOf(it, it.caption, measure) > it.w + 0.5 ? `${it.label} is cut` : [],
+    ),
+    ...stores.filter(isMixed).map(({ label }) => `different fates are merged: ${label}`),
+    ...unplaced.map(({ id }) => `${id} is not drawn`),
+  ];
+};
+
+/** An audience never sees half a name. */
+const cutNames = ({ hosts }: Drawn): string[] =>
+  hosts.flatMap(({ seats }) =>
+    seats.flatMap(({ texts, w }) =>
+      texts && measure(texts.title, true) > w - texts.bay - WIDTHS.padding ? `"${texts.title}" is cut` : [],
+    ),
+  );
+
+/** Every machine has a seat, or its host counts its machines. */
+const unseated = ({ hosts }: Drawn): string[] =>
+  hosts.flatMap(({ row, seats, notes }) =>
+    seats.length < row.tiles.length && !notes.some(({ text }) => /^\d+ (machine|replica|VM)/.test(text))
+      ? `${row.name} lacks machines`
+      : [],
+  );
+
+/** `overlay` has the labels that lie over the picture. */
+type Instant = {
+  state: DatacenterState;
+  services: readonly UsedService[];
+  scene: MapScene;
+  rows: readonly NodeRow[];
+  layout: PictureLayout;
+  overlay?: readonly (Box & { text: string })[];
+};
+
+/** Draws an instant, and returns the rules that it breaks. */
+export const geometryFaultsOf = ({
+  state,
+  services,
+  scene,
+  rows,
+  layout,
+  overlay = [],
+}: Instant): string[] => {
+  const disks = [
+    ...new Map(scene.frames.flatMap(({ places }) => places.disks).map((it) => [it.id, it])).values(),
+  ].flatMap((disk) => diskRowOf(disk, state));
+  const tiles = serviceTilesOf(services, state, {
+    count: layout.tiles.length,
+    isPlain: scene.detail !== undefined,
+  });
+  const shown = hostBoxesIn(layout).map(({ id }) => id);
+  const flow = atDeadHosts(flowOf(state, tiles, shown), new Map(scene.detail ? onDeadHosts(rows) : []));
+  const work = { flow, tiles: tiles.map(({ key }) => key), awaited: awaitedIn(flow, layout) };
+  const drawn = drawnOf({ scene, layout, rows, disks, clock: String, notesIn: memoryLabels, work });
+  const marks = flowMarksOf(drawn, work, placedStoresOf(layout, state, measure));
+  const things = [
+    ...thingsIn(drawn, scene, work.tiles, state),
+    ...overlay.map(({ text, x, y, w, h }) => ({
+      x,
+      y,
+      w,
+      h,
+      name: `"${text}"`,
+      within: text.includes('writers') ? drawn.arrays.map(({ box }) => box.id) : [],
+    })),
+  ];
+  // The stage may leave out the host at which work waits.
+  const isKnown = (key: string) =>
+    flow.ways.every(
+      ({ tile, piled, vm, to }) =>
+        tile !== key ||
+        piled === 0 ||
+        (to !== null &&
+          rows.some(({ tiles: all }) => all.some(({ id, kind }) => id === vm && kind === 'tile'))),
+    );
+  return [
+    ...overlapsAmong(things, { w: layout.w, h: layout.h }),
+    ...drawn.hosts.flatMap(holesIn),
+    ...unseated(drawn),
+    ...cutLabels(drawn, scene, state),
+    ...(scene.detail ? cutNames(drawn) : lostDetails(drawn, work.awaited)),
+    ...redOnHealthy(marks, drawn, scene, state),
+    ...strayMemory(drawn),
+    ...strayWires(marks, drawn, things),
+    ...strayPiles(marks, drawn, things, isKnown),
+  ];
+};
+
 /** Returns a function that draws an instant at any size, or null if the datacenter is a heat map. */
 export const mapOf = (state: DatacenterState, services: readonly UsedService[]) => {
   const { frames: all, heat } = topologyOf(state.tables, null);
@@ -253,47 +367,17 @@ export const mapOf = (state: DatacenterState, services: readonly UsedService[]) 
   const frames = all
     .map((frame, i) => placesOf(state, frame, i === 0))
     .map((places) => ({ places, parts: picturePartsOf(state, places) }));
-  const scene: MapScene = { frames, selected: null, shown: [], pinned: [], measure };
+  const scene: MapScene = {
+    frames,
+    selected: null,
+    shown: [],
+    pinned: [],
+    measure,
+    stores: rowPlacesIn(state),
+  };
   const structure = structureOf(scene, { services: services.length || null, disks: 'ifRoom' });
   const rows = frames.flatMap(({ places }) => nodeRowsOf(state, places));
-  const disks = [
-    ...new Map(frames.flatMap(({ places }) => places.disks).map((it) => [it.id, it])).values(),
-  ].flatMap((disk) => diskRowOf(disk, state));
-  const faultsAt = (size: Size): string[] => {
-    const layout = pictureLayoutOf(structure, size, FULL);
-    const tiles = serviceTilesOf(services, state, { count: layout.tiles.length, isPlain: false });
-    const flow = flowOf(
-      state,
-      tiles,
-      hostBoxesIn(layout).map(({ id }) => id),
-    );
-    const keys = tiles.map(({ key }) => key);
-    const drawn = drawnOf({
-      scene,
-      layout,
-      rows,
-      disks,
-      clock: String,
-      notesIn: memoryLabels,
-      work: { flow, tiles: keys, awaited: awaitedIn(flow, layout) },
-    });
-    const marks = flowMarksOf(drawn, flow, keys);
-    const things = thingsIn(drawn, scene, keys, state);
-    const isKnown = (key: string) =>
-      flow.ways.every((way) => way.tile !== key || way.piled === 0 || way.to !== null);
-    const missing = [...state.tables.vms.values()].filter(
-      ({ id }) => !things.some(({ name }) => name === id),
-    );
-    return [
-      ...overlapsAmong(things, { w: layout.w, h: layout.h }),
-      ...drawn.hosts.flatMap(holesIn),
-      ...missing.map(({ name }) => `${name} is not drawn`),
-      ...lostDetails(drawn, awaitedIn(flow, layout)),
-      ...redOnHealthy(marks, drawn, scene, state),
-      ...strayMemory(drawn),
-      ...strayWires(marks, drawn, things),
-      ...strayPiles(marks, drawn, things, isKnown),
-    ];
-  };
+  const faultsAt = (size: Size): string[] =>
+    geometryFaultsOf({ state, services, scene, rows, layout: pictureLayoutOf(structure, size, FULL) });
   return { structure, faultsAt };
 };

@@ -10,7 +10,6 @@ import {
   type FailureKind,
 } from '../../../../simulation/domain/failures/strike.ts';
 import { Icon } from '../../../../console/ui/controls/icons.tsx';
-import { FAILURE_ICONS } from '../../../risks/views/table/outcome-table.tsx';
 import { allowedRangeText, proposalHeadlineOf } from '../../model/text.ts';
 import { Outcome } from '../../../risks/views/table/outcome.tsx';
 import {
@@ -32,6 +31,7 @@ import { spelled } from '../../../risks/model/wording.ts';
 import { Footer } from '../../../../console/components/paper/footer.tsx';
 import { termText } from '../../../../simulation/domain/business-figures/plan-text.ts';
 import { isMiss } from '../../../../simulation/domain/failures/judge.ts';
+import { FAILURE_ICONS } from '../../../components/failure-icons.ts';
 
 export type ProposalProps = { option: PlanOption; comparison: OptionComparison };
 

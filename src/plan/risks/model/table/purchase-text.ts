@@ -11,7 +11,7 @@ const savedMs = (isMissed: boolean, before: SimMs | null, after: SimMs | null): 
   isMissed && after !== null ? (before ?? Infinity) - after : 0;
 
 /** Whether a change saves more of the downtime than of the lost work. */
-export const gainsDowntime = ({ before, after }: CellChange): boolean => {
+const gainsDowntime = ({ before, after }: CellChange): boolean => {
   const ofDowntime = savedMs(
     before.misses.downtime || before.downtimeMs === null || before.verdict === 'unjudged',
     before.downtimeMs,

@@ -1,5 +1,4 @@
 /** Each service against the six failures, as played on the setup of a datacenter. See docs/risks.md. */
-import type { Scenario } from '../../../../simulation/domain/scenario.ts';
 import type { SimMs } from '../../../../simulation/domain/units.ts';
 import type { FailureKind } from '../../../../simulation/domain/failures/strike.ts';
 import type { ServiceRow } from '../../../../simulation/domain/failures/judge.ts';
@@ -9,6 +8,7 @@ import type { FixLabels } from '../fix-text.ts';
 import type { FixCandidate } from '../../../../simulation/domain/replay/applied-change.ts';
 import type { OpenQuestion } from '../in-risks.ts';
 import type { ImportFindings } from '../analysis.ts';
+import type { Scenario } from '../../../../simulation/domain/scenario.ts';
 
 /** A real test. `simulatedMs` is the time of the same restore or failure here. */
 export type TestRow = {
@@ -73,3 +73,5 @@ export type RiskTable = {
 
 /** `setup` is what `setupOf` returns. `playsAll`: also the cases that cannot differ. */
 export type TableJob = { setup: Scenario; withoutPurchases?: boolean; playsAll?: boolean };
+
+export type PlayedTable = { table: RiskTable; setup: Scenario };

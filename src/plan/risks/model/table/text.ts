@@ -69,12 +69,12 @@ const lossText = (cell: Cell): string | null => {
   return waitsFor === 'restart' && allowed.lostWorkMs !== null ? 'loses unsaved work' : null;
 };
 
-export const cellText = (cell: Cell): { time: string; loss: string | null } => {
+export const cellText = (cell: Cell, about = '~'): { time: string; loss: string | null } => {
   if (cell.verdict === 'unknown') return { time: 'Cannot tell', loss: null };
   const loss = lossText(cell);
   if (cell.verdict === 'noCopy') return { time: 'No copy', loss };
   if (cell.downtimeMs === null) return { time: 'Stays down', loss };
-  return { time: cell.downtimeMs === 0 ? 'None' : downtimeText(cell), loss };
+  return { time: cell.downtimeMs === 0 ? 'None' : downtimeText(cell, about), loss };
 };
 
 /** Such as `~2.1 days, loses 24 h`. */
@@ -85,5 +85,5 @@ export const allowedText = ({ downtimeMs, lostWorkMs }: Allowed): { time: string
   loss: lostWorkMs === null ? null : `loses ${limitText(lostWorkMs)}`,
 });
 
-export const ATTACK_CAVEAT =
+const ATTACK_CAVEAT =
   'These times are for the servers only. Real recoveries take half to three times as long; some take months.';

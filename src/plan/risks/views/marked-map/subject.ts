@@ -63,7 +63,7 @@ const atRest = (row: NodeRow, { vms }: Tables): NodeRow => ({
   heartbeats: null,
   removedAt: null,
   countdown: null,
-  platform: null,
+  note: null,
   tiles: row.tiles.flatMap((tile) =>
     tile.kind === 'tile' && !isNeverStarted(vms.get(tile.id)!)
       ? { ...tile, transfer: null, role: '', look: { ...tile.look, tone: 'ok' } }

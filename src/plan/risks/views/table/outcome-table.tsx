@@ -10,7 +10,7 @@ import {
   FAILURE_LABELS,
 } from '../../../../simulation/domain/failures/strike.ts';
 import { Outcome } from './outcome.tsx';
-import { type IconName, Icon } from '../../../../console/ui/controls/icons.tsx';
+import { Icon } from '../../../../console/ui/controls/icons.tsx';
 import type { RiskTable } from '../../model/table/table.ts';
 import { rangeText } from '../../model/table/attack.ts';
 import { resultText, allowedText } from '../../model/table/text.ts';
@@ -18,16 +18,8 @@ import { SHOWN_ROWS, worstRows } from '../../model/table/rows.ts';
 import { capitalizeFirst } from '../../../../simulation/domain/text/listed.ts';
 import { LinkButton } from '../../../../console/ui/controls/link-button.tsx';
 import { worstCellOf } from '../../model/table/columns.ts';
+import { FAILURE_ICONS } from '../../../components/failure-icons.ts';
 import './outcome-table.css';
-
-export const FAILURE_ICONS: Record<FailureKind, IconName> = {
-  host: 'host',
-  storage: 'array',
-  patching: 'settings',
-  array: 'lun',
-  site: 'fire',
-  ransomware: 'lock',
-};
 
 /** Each follows "Allowed". */
 const WHEN: Record<FailureKind, string> = {

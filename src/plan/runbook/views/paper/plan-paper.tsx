@@ -2,7 +2,6 @@
 import { Footer } from '../../../../console/components/paper/footer.tsx';
 import '../../../../console/components/paper/paper.css';
 import { worstRows } from '../../../risks/model/table/rows.ts';
-import type { PlayedTable } from '../../../risks/model/table/to-present.ts';
 import { Results } from './results.tsx';
 import { RunbookPage } from './runbook-page.tsx';
 import { attackNoteOf } from '../../../risks/model/table/attack.ts';
@@ -14,6 +13,7 @@ import { SummaryPage } from './summary-page.tsx';
 import { RUNBOOK_FAILURES } from '../../../../simulation/domain/failures/runbook.ts';
 import { runbookStrikeOf } from '../../../risks/model/table/columns.ts';
 import { PlanSheet } from './plan-sheet.tsx';
+import type { PlayedTable } from '../../../risks/model/table/table.ts';
 import './plan-paper.css';
 
 const ROWS = { summary: 7, appendix: 20 };

@@ -5,12 +5,12 @@ import { listed } from '../../../../simulation/domain/text/listed.ts';
 import { damageOf } from '../../model/damage.ts';
 import { adviceText } from '../../../risks/model/table/purchase-text.ts';
 import type { Runbook } from '../../model/runbook.ts';
-import type { PlayedTable } from '../../../risks/model/table/to-present.ts';
 import { DamagePicture } from './damage-picture.tsx';
 import { Pairs } from './parts.tsx';
 import { Steps } from './steps.tsx';
 import { VerdictKey, VerdictMark } from './verdict.tsx';
 import { PlanSheet } from './plan-sheet.tsx';
+import type { PlayedTable } from '../../../risks/model/table/table.ts';
 
 const MAX_NAMED = 8;
 

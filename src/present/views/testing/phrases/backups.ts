@@ -1,11 +1,10 @@
-import type { Seen } from '../seen.ts';
-import { WORKING, type Phrases } from './phrase.ts';
+import { type Seen, WORKING } from '../seen.ts';
+import { type Phrases } from './phrase.ts';
 
 const hasStore = (seen: Seen, label: string): boolean =>
-  seen.all('[data-kind=store]').some((it) => it.getAttribute('aria-label')!.includes(label));
+  seen.all('[data-kind=store]').some((it) => it.getAttribute('title')!.includes(label));
 
-const isEncrypted = (seen: Seen): boolean =>
-  seen.hosts('[data-cause=encrypted]').length === 4 && seen.working === 0;
+const isEncrypted = (seen: Seen): boolean => seen.hosts('.map-follows').length === 4 && seen.working === 0;
 
 const isRestoring = (seen: Seen): boolean =>
   hasStore(seen, 'Immutable cloud, Restoring') && seen.count('vm', 'moving') > 0;
@@ -17,7 +16,7 @@ export const BACKUPS: Phrases = [
   ],
   [
     /a fire destroys the server room, with the backup/,
-    (s) => s.hosts('[data-cause=destroyed]').length === 3 && s.has('[data-kind=store][data-cause=destroyed]'),
+    (s) => s.hostsThatSay('Destroyed').length === 3 && s.has('[data-kind=store].map-ruin'),
   ],
   [
     /the replicas save the picking\. the files are gone/,
@@ -26,7 +25,7 @@ export const BACKUPS: Phrases = [
   [/ransomware strikes/, isEncrypted],
   [
     /it takes the servers, the replicas and the backup/,
-    (s) => isEncrypted(s) && hasStore(s, 'NAS, Backups deleted') && !s.has('[data-role=replica]'),
+    (s) => isEncrypted(s) && hasStore(s, 'NAS, Backups deleted') && !s.has('.map-replica'),
   ],
   [
     /the servers run again, but there is nothing to restore/,

@@ -20,26 +20,21 @@ export const BOARD: Phrases = [
     /the server is repaired|the other server takes over automatically/,
     (s) => s.waiting === 0 && s.users('working'),
   ],
-  [/the other server fails before the repair/, (s) => s.hosts('[data-cause=power]').length === 2],
+  [/the other server fails before the repair/, (s) => s.hostsThatSay('No power').length === 2],
   [
     /a fire destroys both servers/,
-    (s) => s.count('site', 'failed') === 1 && s.hosts('[data-cause=destroyed]').length === 2,
+    (s) => s.count('site', 'failed') === 1 && s.hostsThatSay('Destroyed').length === 2,
   ],
   [
     /we need new hardware, and the backup/,
-    (s) => s.says('backups survived') && s.hosts('[data-cause=destroyed]').length === 2,
+    (s) => s.says('backups survived') && s.hostsThatSay('Destroyed').length === 2,
   ],
   [
     /ransomware encrypts the orders/,
-    (s) =>
-      s.machines('Order database', '[data-cause=encrypted]').length === 1 &&
-      s.all('[data-kind=paths][data-cause=encrypted]').length === 2,
+    (s) => s.machines('Order database', '.map-encrypted').length === 1 && s.count('host', 'fine') === 2,
   ],
   [/must come from the backup|a backup helps/, (s) => s.goes('backup') && s.says('From the backup')],
   [/each server in turn gets its updates/, (s) => s.goes('live')],
   [/a cluster does not help against (?:ransomware|fire)/, (s) => s.users('waiting')],
-  [
-    /without a second site, the same fire stops everything/,
-    (s) => s.hosts('[data-cause=destroyed]').length === 4,
-  ],
+  [/without a second site, the same fire stops everything/, (s) => s.hostsThatSay('Destroyed').length === 4],
 ];

@@ -1,4 +1,5 @@
-import { onBothSides, WORKING, type Phrases } from './phrase.ts';
+import { onBothSides, type Phrases } from './phrase.ts';
+import { WORKING, type Seen } from '../seen.ts';
 
 export const MONEY_AND_TIME: Phrases = [
   [
@@ -9,7 +10,9 @@ export const MONEY_AND_TIME: Phrases = [
   [
     /(\d[\d mins]*s) without a partner, (\d+ s) with one/,
     (s, { words }) =>
-      s.says(`${words[0]} Without a partner`) && s.says(`${words[1]} With a partner`) && s.count('tie') === 1,
+      s.says(`${words[0]} Without a partner`) &&
+      s.says(`${words[1]} With a partner`) &&
+      s.machines('with a partner').length === 2,
   ],
   [/for # machines, or .* for #/, (s, { n, m }) => s.panel('left').back === n && s.panel('right').back === m],
   [
@@ -17,6 +20,9 @@ export const MONEY_AND_TIME: Phrases = [
     (s) => /boot.*app/i.test(s.all('.ui-phases')[0]?.textContent),
   ],
 ];
+
+/** The gigabytes in use on the one host that runs, which include those of the host itself. */
+const memoryOn = (side: Seen): number => Number.parseFloat(side.all('.map-ok .map-notes')[0].textContent);
 
 export const SIDES: Phrases = [
   [
@@ -79,7 +85,7 @@ export const SIDES: Phrases = [
     (s) => onBothSides(s, (side) => side.back === 1 && side.goes('quick done')),
   ],
   [/the full installations are still starting/, (s) => s.panel('Full').count('vm', 'moving') > 0],
-  [/with half the memory/, (s) => Math.abs(s.panel('Core').area / s.panel('Full').area - 0.5) < 0.01],
+  [/with half the memory/, (s) => memoryOn(s.panel('Core')) < 0.6 * memoryOn(s.panel('Full'))],
   [
     /a web server moves on each side/,
     (s) => onBothSides(s, (side) => side.machines('Web server', '[data-state=moving]').length === 1),

@@ -1,4 +1,5 @@
-import { WORKING, type Phrases } from './phrase.ts';
+import { type Phrases } from './phrase.ts';
+import { WORKING } from '../seen.ts';
 
 export const PARTNERS: Phrases = [
   [
@@ -7,23 +8,19 @@ export const PARTNERS: Phrases = [
   ],
   [
     /only one has a partner|the pair is complete again|a pair needs twice the memory/,
-    (s) => s.count('tie') === 1 && s.machines('with a partner').length === 2,
+    (s) => s.machines('with a partner').length === 2,
   ],
   [
     /on two different servers/,
     (s) =>
-      s.count('tie', 'fine') === 1 &&
       s.hosts().filter((host) => host.machines('with a partner', '[data-state=fine]').length === 1).length ===
-        2,
+      2,
   ],
   [
     /SQL Server crashes in both virtual machines|takes both databases down|Windows hangs in both database guests/,
     (s) => s.machines('SQL Server', '[data-state=failed]').length === 2,
   ],
-  [
-    /the partner took over/,
-    (s) => s.machines('Active now', WORKING).length === 1 && s.count('tie', 'atRisk') === 1,
-  ],
+  [/the partner took over/, (s) => s.machines('Active now', WORKING).length === 1],
   [
     /the hosts noticed nothing/,
     (s) => s.hosts('[data-state=fine]').some((host) => host.machines('Hung').length === 2),
@@ -63,10 +60,10 @@ export const FAILOVER: Phrases = [
     /one of the dead servers gets its power back/,
     (s) => s.count('host', 'failed') === 6 && s.count('host', 'moving') > 0,
   ],
-  [/the others do not know yet/, (s) => s.count('host', 'failed') === 1 && !s.has('[data-vote=false]')],
+  [/the others do not know yet/, (s) => s.count('host', 'failed') === 1 && !s.has('.map-vote-lost')],
   [
     /after five missed heartbeats, the other servers take over/,
-    (s) => s.has('[data-state=failed] > [data-vote=false]') && s.goes('restart'),
+    (s) => s.has('.map-vote-lost') && s.goes('restart'),
   ],
   [
     /# (?:virtual )?machines restart (?:elsewhere|on other servers)/,

@@ -1,32 +1,35 @@
-import { isEmpty, onBothSides, WORKING, type Phrases } from './phrase.ts';
+import { isEmpty, onBothSides, type Phrases } from './phrase.ts';
 
 export const MOVES: Phrases = [
-  [/SQL Server has to move off this server/, (s) => s.machines('SQL Server', '[data-forward]').length === 1],
+  [/SQL Server has to move off this server/, (s) => s.machines('SQL Server', '.map-on-path').length === 1],
   [
     /the memory of SQL Server is written to the shared disk/,
     (s) =>
       s.goes('quick down') &&
-      s.machines('SQL Server', '[data-hollow]').length === 1 &&
-      s.has('.stage-disk .stage-level'),
+      s.machines('SQL Server', '.map-filled').length === 1 &&
+      s.has('.map-disk.map-filled'),
   ],
-  [/its memory is on the shared disk/, (s) => s.has('.stage-disk .stage-level[style*="100%"]')],
+  [/its memory is on the shared disk/, (s) => s.has('.map-disk[style*="--level: 1"]')],
   [/the disk gets a new owner/, (s) => s.goes('quick handover') && s.count('lun', 'moving') === 1],
-  [/(\w+) now owns the disk/, (s, { words }) => s.has(`.stage-disk[data-owner=${words[0]}]`)],
+  [
+    /(\w+) now owns the disk/,
+    (s, { words }) => s.hostsThatSay(words[0])[0].machines('SQL Server').length === 1,
+  ],
   [/the new server reads the memory back/, (s) => s.goes('quick up')],
   [
     /SQL Server continues where it left off/,
-    (s) => s.machines('SQL Server', `[data-forward]${WORKING}`).length === 1 && s.goes('quick done'),
+    (s) => s.machines('SQL Server', '.map-good').length === 1 && s.goes('quick done'),
   ],
   [
     /(Exchange) moves, with twice as much memory|we move the (web server)/,
     (s, { words }) => words.some((app) => s.machines(app, '[data-state=moving]').length > 0),
   ],
-  [/Exchange was unavailable/, (s) => s.machines('Exchange', '[data-tone=good]').length === 1],
+  [/Exchange was unavailable/, (s) => s.machines('Exchange', '.map-good').length === 1],
   [/two live migrations go to the same server/, (s) => s.goes('live across')],
   [
     /# virtual machines share one disk, or have one each/,
     (s, { n }) =>
-      s.panel('left').all('.stage-disk').length === 1 && s.panel('right').all('.stage-disk').length === n,
+      s.panel('left').all('.map-disk').length === 1 && s.panel('right').all('.map-disk').length === n,
   ],
   [
     /on each side, the database disk fails/,
@@ -70,8 +73,8 @@ export const MAINTENANCE: Phrases = [
   [/the server boots and rejoins the cluster/, (s) => s.count('host', 'moving') === 1],
   [
     /(?:all )?# servers? (?:is done|have restarted|in \d)/,
-    (s, { n }) => s.hosts('[data-tone=good]').filter((host) => host.says('Restarted')).length === n,
+    (s, { n }) => s.hosts('.map-good').filter((host) => host.says('Restarted')).length === n,
   ],
-  [/# are left/, (s, { n }) => s.hosts('[data-tone=ok]').length === n],
+  [/# are left/, (s, { n }) => s.hosts('.map-ok').length === n],
   [/no virtual machine restarted/, (s) => s.says('0 VMs that restarted')],
 ];

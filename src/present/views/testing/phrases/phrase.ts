@@ -6,8 +6,6 @@ type Check = (seen: Seen, matched: { words: string[]; n: number; m: number }) =>
 /** Phrases of stories, with what the stage has to show for each. `#` matches a number, in digits or as a word. */
 export type Phrases = [RegExp, Check][];
 
-export const WORKING = '[data-users=working]';
-
 export const onBothSides = (seen: Seen, check: (side: Seen) => boolean): boolean =>
   seen.panels.length === 2 && seen.panels.every(check);
 

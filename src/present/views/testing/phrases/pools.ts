@@ -3,7 +3,7 @@ import type { Phrases } from './phrase.ts';
 export const POOLS: Phrases = [
   [
     /# servers each keep a copy of all data/,
-    (s, { n }) => s.count('paths', 'fine') === n && s.says('up to date'),
+    (s, { n }) => s.count('paths', 'fine') === n && s.all('.map-copy.map-ok').length === n,
   ],
   [/one server restarts, and its drives miss all writes/, (s) => s.says('Drives away')],
   [/its drives are still catching up/, (s) => s.says('Catching up') && s.count('paths', 'fine') === 1],

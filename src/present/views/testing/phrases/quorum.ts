@@ -5,8 +5,8 @@ export const QUORUM: Phrases = [
     /# servers, one vote each, in # rooms joined by a cable/,
     (s, { n, m }) =>
       s.count('host') === n &&
-      s.all('[data-vote=true]').length === n &&
-      s.all('[data-room=room]').length === m &&
+      s.all('.map-joint > .map-vote-cast').length === n &&
+      s.all('.map-room').length === m &&
       s.has('[data-part=link-0][data-state=fine]'),
   ],
   [
@@ -19,8 +19,7 @@ export const QUORUM: Phrases = [
   ],
   [
     /if both rooms wrote to one disk, its data would be ruined/,
-    (s) =>
-      s.count('side') === 2 && s.all('[data-way=write]').length === 2 && s.all('.stage-disk').length === 1,
+    (s) => s.count('side') === 2 && s.all('[data-way=write]').length === 2 && s.says('One disk, two writers'),
   ],
   [
     /each room counts its votes: # of #/,
@@ -29,7 +28,7 @@ export const QUORUM: Phrases = [
         .length === 2,
   ],
   [/# of # votes(?: are left)?/, (s, { n, m }) => s.says(`${n} of ${m} votes`)],
-  [/# votes again/, (s, { n }) => s.all('[data-vote=true]').length === n],
+  [/# votes again/, (s, { n }) => s.all('.map-vote-cast').length === n],
   [
     /(?:both rooms|this room) stop/,
     (s) => s.count('side', 'halted') === 2 && s.count('host', 'halted') === 4,

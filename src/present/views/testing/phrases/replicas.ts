@@ -5,13 +5,13 @@ const hasReplicas = (seen: Seen, time = '10:05'): boolean =>
   seen.panel('replica').working === 0 &&
   seen
     .panel('replica')
-    .all('[data-role=replica]')
+    .all('.map-replica')
     .filter(({ textContent }) => textContent.includes(`Replica from ${time}, off`)).length === 3;
 
 export const REPLICAS: Phrases = [
   [
     /a replica is a spare copy, updated every five minutes/,
-    (s) => s.panel('cluster').working === 3 && hasReplicas(s, '10:00') && s.says('Replication: Every 5 min'),
+    (s) => s.panel('cluster').working === 3 && hasReplicas(s, '10:00') && s.says('Every 5 min'),
   ],
   [
     /a year, or risk (.*) of downtime/,
@@ -19,7 +19,7 @@ export const REPLICAS: Phrases = [
   ],
   [
     /(?:a server crashes\. seven hours later, )?Site A burns down/,
-    (s) => s.hosts('[data-cause=destroyed]').length === 2,
+    (s) => s.hostsThatSay('Destroyed').length === 2,
   ],
   [/Site A is destroyed\. The replicas are intact, but stay off/, (s) => s.waiting === 3 && hasReplicas(s)],
   [/the machines run again/, (s) => s.panel('replica').working === 3],

@@ -1,16 +1,15 @@
-import type { Seen } from '../seen.ts';
-import { WORKING, type Phrases } from './phrase.ts';
+import { type Seen, WORKING } from '../seen.ts';
+import { type Phrases } from './phrase.ts';
 
 const workIn = (seen: Seen, site: 'A' | 'B'): boolean =>
   seen.hosts().every((host) => host.working === 0 || host.says(`HV-${site}`)) && seen.users('working');
 
 const hasCopy = (seen: Seen, site: 'A' | 'B', state: string): boolean =>
-  seen.all('.stage-shelf')[site === 'A' ? 0 : 1].querySelector(`[data-kind=link][data-state=${state}]`) !==
-  null;
+  seen.has(`.map-to-${site === 'A' ? 'first' : 'second'} [data-kind=link][data-state=${state}]`);
 
 export const SITES: Phrases = [
   [/Site A does the work/, (s) => s.count('site', 'fine') === 2 && workIn(s, 'A')],
-  [/Site B gets a copy every hour/, (s) => hasCopy(s, 'B', 'fine') && s.says('every 1 h')],
+  [/Site B gets a copy every hour/, (s) => hasCopy(s, 'B', 'fine') && s.says('Every 1 h')],
   [/the line between the sites is cut/, (s) => s.has('[data-part^=siteLink][data-state=failed]')],
   [
     /Site A keeps the witness/,
@@ -20,7 +19,7 @@ export const SITES: Phrases = [
   [/no work is lost|loses no further work/, (s) => s.says('no saved work')],
   [
     /Site A is destroyed|a fire destroys Site A/,
-    (s) => s.hosts('[data-cause=destroyed]').filter((host) => host.says('HV-A')).length === 2,
+    (s) => s.hostsThatSay('Destroyed').filter((host) => host.says('HV-A')).length === 2,
   ],
   [
     /Site A (?:loses power|goes dark)/,
@@ -36,7 +35,7 @@ export const SITES: Phrases = [
   ],
   [
     /its copy in Site B is not yet in use/,
-    (s) => s.has('.stage-shelf[data-state=failed]') && s.says('Copy, not updated') && s.working === 0,
+    (s) => s.count('array', 'failed') === 1 && s.says('Interrupted') && s.working === 0,
   ],
   [
     /the copy is from (\S+), so (.*) of work is lost/,

@@ -1,4 +1,5 @@
-import { onBothSides, WORKING, type Phrases } from './phrase.ts';
+import { onBothSides, type Phrases } from './phrase.ts';
+import { WORKING } from '../seen.ts';
 
 export const VMWARE: Phrases = [
   [
@@ -30,12 +31,14 @@ export const VMWARE: Phrases = [
   [
     /the web server on ESX is shut down and converted/,
     (s) =>
-      s.panel('ESX').machines('Web server', WORKING).length === 0 &&
+      s.machines('ESX-WEB', WORKING).length === 0 &&
       s.goes('convert across') &&
       s.count('host', 'fine') === 4,
   ],
   [
     /one machine was converted/,
-    (s) => s.panel('Hyper-V').machines('ESX-WEB', WORKING).length === 1 && s.goes('convert done'),
+    (s) =>
+      s.hostsThatSay('HVNODE').some((host) => host.machines('ESX-WEB', WORKING).length === 1) &&
+      s.goes('convert done'),
   ],
 ];

@@ -1,12 +1,12 @@
-/** Turns a failure of the continuity table into the playback of beats: the strike, and the recovery after it. */
-import { clamp } from '../../../lib/format/numbers.ts';
-import { MAX_SPEED } from '../../../simulation/domain/film/pace.ts';
-import type { Scenario, TimedAction } from '../../../simulation/domain/scenario.ts';
-import { MINUTE, SECOND, type SimMs } from '../../../simulation/domain/units.ts';
-import { formatFileDuration } from '../../../simulation/scenario/schema/duration.ts';
-import { withOwnDefaults } from '../../../simulation/domain/backup/earlier-defaults.ts';
-import { toFile } from '../../../simulation/scenario/to-file.ts';
-import { AT_ONCE, written, type Playback } from '../playback.ts';
+/** Turns a played failure into the playback of beats: the strike, and the recovery after it. */
+import { clamp } from '../../lib/format/numbers.ts';
+import { MAX_SPEED } from '../../simulation/domain/film/pace.ts';
+import type { Scenario, TimedAction } from '../../simulation/domain/scenario.ts';
+import { MINUTE, SECOND, type SimMs } from '../../simulation/domain/units.ts';
+import { formatFileDuration } from '../../simulation/scenario/schema/duration.ts';
+import { withOwnDefaults } from '../../simulation/domain/backup/earlier-defaults.ts';
+import { toFile } from '../../simulation/scenario/to-file.ts';
+import { AT_ONCE, written, type Playback } from './playback.ts';
 
 /** A failure in the terms of a datacenter file, as the worker of Risks gives it. */
 export type StrikeFile = {
@@ -21,9 +21,7 @@ export type StagedStrike = {
   datacenter: object;
   /** From the start until the damage shows, before the first step of the recovery. */
   strike: Playback;
-  /** From there to the end; null if nothing happens any more. */
-  recovery: Playback | null;
-  /** Both in one beat. */
+  /** From the start to the end of the recovery. */
   whole: Playback;
 };
 
@@ -63,17 +61,20 @@ export const stagedFileOf = (scenario: Scenario): object =>
     expect: [],
   });
 
-export const stageStrike = ({ scenario, failsAt, endsAt, fault, steps }: StrikeFile): StagedStrike => {
+/** `backAfterMs` is when the last service is back. Infinity if one never is, and the whole recovery is then played. */
+export const stageStrike = (
+  { scenario, failsAt, endsAt, fault, steps }: StrikeFile,
+  backAfterMs: SimMs,
+): StagedStrike => {
   // A beat has no action at its very start.
   const actions = [...scenario.orders.map((it) => ({ ...it, at: 1 })), fault, ...steps];
   const firstStep = steps.find(({ at }) => at > failsAt)?.at ?? Infinity;
   const struckAt = Math.min(failsAt + DAMAGE_SHOWN_MS, firstStep - 1);
-  // The last service is back at `endsAt` itself, and the picture should show that.
-  const end = Math.max(struckAt, endsAt + SECOND);
+  // The picture should show that the last service is back, but not the days of clearing up that may follow.
+  const end = Math.max(struckAt, Math.min(endsAt, failsAt + backAfterMs) + SECOND);
   return {
     datacenter: stagedFileOf(scenario),
     strike: playing(actions, 0, struckAt, struckAt - failsAt, WATCHED_MS.strike),
-    recovery: end > struckAt ? playing(actions, struckAt, end, end - struckAt, WATCHED_MS.recovery) : null,
     whole: playing(actions, 0, end, end - failsAt, WATCHED_MS.recovery),
   };
 };

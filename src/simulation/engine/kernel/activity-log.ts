@@ -64,8 +64,14 @@ export const noteCapacity = (world: World, of: ArrayId | HostId, value: number):
  * Marks past load as unknown, like a log that has dropped its beginning. Past load is calculated from each machine's
  * current processors, adapters and arrays, so it is inexact once those change.
  */
-export const forgetLoad = ({ series, now }: Pick<World, 'series' | 'now'>): void => {
-  series['settings'] = [now, FORGOTTEN];
+export const forgetLoad = ({ series, now }: Pick<World, 'series' | 'now'>, until = now): void => {
+  series['settings'] = [Math.max(until, series['settings']?.[0] ?? 0), FORGOTTEN];
+};
+
+/** A machine that has been off has had no load, so the load since then stays known, and with it the cost of its outage. */
+export const forgetLoadOf = (world: ReadWorld, vm: VmId): void => {
+  const { phase } = world.vms[vm];
+  forgetLoad(world, phase.kind === 'off' ? phase.since : world.now);
 };
 
 /**
@@ -75,5 +81,5 @@ export const forgetLoad = ({ series, now }: Pick<World, 'series' | 'now'>): void
 export const forgetLoadAcrossArrays = (world: ReadWorld, vm: VmId, lun: LunId): void => {
   const isElsewhere = (disk: { lun: LunId | null }) =>
     disk.lun !== null && world.luns[disk.lun].array !== world.luns[lun].array;
-  if (world.vms[vm].disks.some(isElsewhere)) forgetLoad(world);
+  if (world.vms[vm].disks.some(isElsewhere)) forgetLoadOf(world, vm);
 };

@@ -20,7 +20,7 @@ import { discardState, loseMemory } from '../../hyperv/power.ts';
 import { leaveCluster } from '../../hyperv/removal.ts';
 import { setPhase } from '../../hyperv/virtual-machine.ts';
 import { dropWork, owningHostOf } from '../../hyperv/vm-files.ts';
-import { forgetLoad } from '../../kernel/activity-log.ts';
+import { forgetLoadOf } from '../../kernel/activity-log.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { copy } from '../../kernel/copy.ts';
 import { allOf } from '../../kernel/small-tables.ts';
@@ -161,10 +161,10 @@ export const swap = (ctx: Ctx, id: VmId, host: HostId, cause: CauseId): void => 
   const { loss } = world.vms[id];
   if (loss && !isOnDamagedStorage(world, world.vms[id]))
     ctx.after(0, 'replicas.arrayEmptied', { vm: id }, { class: PRIORITY.fault, cause });
+  forgetLoadOf(world, id);
   releaseCopy(ctx, id, cause);
   const machine = copiedMachineOf(world, id);
   leave(ctx, id, cause);
-  forgetLoad(world);
   takeFiles(ctx, id, incoming, host);
   editReplica(ctx, id, { ...outgoing, machine });
   setPhase(ctx, id, { kind: 'off', since: world.now, because: cause }, cause);

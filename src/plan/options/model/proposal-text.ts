@@ -79,7 +79,7 @@ export const claimText = (option: PlanOption, comparison: OptionComparison): str
 /** The targets that an option misses, and the long outages that no target covers. */
 export const remainingRisksOf = ({ results, services }: PlanOption): { isMissed: boolean; text: string }[] =>
   FAILURE_KINDS.flatMap((failure) => {
-    const { cell } = results[failure]!;
+    const { cell, cells } = results[failure]!;
     const isLimited = services.some(({ allowed }) => allowed[failure].downtimeMs !== null);
     const isAccepted =
       !cell.unknown && cell.allowed.downtimeMs === null && (cell.downtimeMs ?? 0) >= (isLimited ? DAY : HOUR);
@@ -87,7 +87,12 @@ export const remainingRisksOf = ({ results, services }: PlanOption): { isMissed:
       isMiss(cell) || isLimited
         ? harmText(cell)
         : `recovering from ${phraseOf(cell.strike)} takes ${downtimeText(cell, 'about ')}`;
-    return isMiss(cell) || isAccepted ? { isMissed: isMiss(cell), text: `${capitalizeFirst(text)}.` } : [];
+    // Accepting a failure also accepts its lost work, which those who sign must know.
+    const lostMs = isAccepted && !isMiss(cell) ? Math.max(0, ...cells.map((it) => it.lostWorkMs ?? 0)) : 0;
+    const loss = lostMs > 0 ? `, and up to ${roundedTimeText(lostMs)} of work is lost` : '';
+    return isMiss(cell) || isAccepted
+      ? { isMissed: isMiss(cell), text: `${capitalizeFirst(text)}${loss}.` }
+      : [];
   });
 
 /** Only two suggestions are built to the same goal. */

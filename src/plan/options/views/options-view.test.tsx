@@ -105,10 +105,24 @@ it('given a summary and a name in the preview, then page 1 has them, the one tot
   fireEvent.click(screen.getByRole('button', { name: 'Print the proposal…' }));
   const page = await screen.findByRole('article', { name: 'Proposal' });
   enter(within(page).getByLabelText('Your summary'), '<b>Our contract ends.</b>');
-  await waitFor(() => expect(world.proposal).toEqual({ description: '<b>Our contract ends.</b>' }));
+  await waitFor(() =>
+    expect(world.proposal).toEqual({ description: '<b>Our contract ends.</b>', option: 'All targets' }),
+  );
   expect(page.querySelector('blockquote p')!.textContent).toBe('<b>Our contract ends.</b>');
   expect(page.textContent).toContain(`Change nothing${totals[1]}This proposal${totals[0]}`);
   expect([page.textContent.includes('Signature'), screen.getAllByRole('article').length]).toEqual([true, 4]);
+});
+
+it('given a summary about another option, then page 1 leaves it out until it is moved there', async () => {
+  const proposal = { description: 'We take the offer.', option: 'Offer' };
+  const { world } = await opened({ ...withPreset(SMALL), alreadyOwned: true, proposal });
+  fireEvent.click(screen.getByRole('button', { name: 'Print the proposal…' }));
+  const page = await screen.findByRole('article', { name: 'Proposal' });
+  expect(page.textContent).not.toContain(proposal.description);
+  expect(page.textContent).toMatch(/We accept:.*and up to .* of work is lost\./);
+  fireEvent.click(within(page).getByRole('button', { name: 'Move it here' }));
+  await waitFor(() => expect(world.proposal).toEqual({ ...proposal, option: 'All targets' }));
+  expect(page.querySelector('blockquote p')!.textContent).toBe(proposal.description);
 });
 
 it('given targets that no option meets, then the proposal names what it misses, and has no signature', async () => {

@@ -110,6 +110,27 @@ const fixCandidateOf = (...changes: Change[]): FixCandidate => ({ repairs: false
  */
 const FRESHER = ['frequentReplicas', 'continuousCopy', 'synchronousCopy'] as const;
 
+/** Asks for any more memory in the clusters that get no capacity yet. It is then rounded up to a size that suffices. */
+const moreMemoryFor = (
+  cases: readonly PlayedCase[],
+  found: readonly FixCandidate[],
+  file: Scenario,
+): FixCandidate[] =>
+  file.clusters.flatMap(({ name: cluster, nodes }) => {
+    const isEnlarged = found.some(
+      ({ changes, fixes = [] }) =>
+        changes.some(
+          ({ kind, name }) => name === cluster && (kind in MEMORY_SHARES || kind === 'oneMoreNode'),
+        ) || fixes.some((it) => it.kind === 'memory' && it.cluster === cluster),
+    );
+    if (isEnlarged || !cases.some(({ one }) => one.cluster === cluster)) return [];
+    const ramMB = Math.min(...file.hosts.flatMap((it) => (nodes.includes(it.name) ? it.ramMB : [])));
+    return {
+      ...fixCandidateOf(),
+      fixes: [{ kind: 'memory', cluster, gigabytes: Math.floor(ramMB / 1_024) + 1 }],
+    };
+  });
+
 const withoutCapacity = ({ changes, fixes = [], ...rest }: FixCandidate): FixCandidate => ({
   ...rest,
   changes: changes.filter(({ kind }) => !(kind in MEMORY_SHARES) && kind !== 'oneMoreNode'),
@@ -199,10 +220,13 @@ export function* fixCandidatesFor(
   const testbed = yield* withSettings(new Testbed(opened.world, { origins: file }), variants, cache);
   const ofParts = (yield* casesIn(testbed, 'storage', cache)).filter(({ one }) => one.kind !== 'array');
   const isOneSite = new Set(file.hosts.map(({ site }) => site)).size < 2;
-  const forHosts = (yield* remediesFor(yield* casesIn(testbed, 'host', cache), testbed, variants)).map((it) =>
-    withOrderedMemory(it, file),
-  );
+  const ofHosts = yield* remediesFor(yield* casesIn(testbed, 'host', cache), testbed, variants);
+  // Hosts can have the memory to restart all machines, and still lack a place for a large one during patching.
+  const isCramped = ({ reasons }: PlayedCase) => reasons.some(({ kind }) => kind === 'noOwner');
+  const cramped = (yield* casesIn(testbed, 'patching', cache)).filter(isCramped);
+  const forHosts = ofHosts.map((it) => withOrderedMemory(it, file));
   const others = [
+    moreMemoryFor(cramped, ofHosts, file).map((it) => withOrderedMemory(it, file)),
     yield* remediesFor(ofParts, testbed, variants),
     isOneSite ? [] : yield* remediesFor(yield* casesIn(testbed, 'site', cache), testbed, variants),
     ...FRESHER.map((kind) => ('reason' in applyChange(file, { kind }) ? [] : [fixCandidateOf({ kind })])),

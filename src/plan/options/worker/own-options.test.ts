@@ -29,7 +29,7 @@ import { toFile } from '../../../simulation/scenario/to-file.ts';
 import { checked } from '../../../testing/datacenters/own-company.ts';
 import { runToCompletion } from '../../../lib/slices.ts';
 import { ownOptionsOf } from './suggestions.ts';
-import type { Scenario } from '../../../simulation/domain/scenario.ts';
+import type { Scenario, ScenarioServer } from '../../../simulation/domain/scenario.ts';
 
 const TODAY: Scenario = { ...withPreset(productDatacenter('three-nodes')), alreadyOwned: true };
 const SUGGESTED = optionsOf(TODAY).recommended!;
@@ -155,4 +155,42 @@ it('given an import with an option, when it is imported again, then the option i
   const again = (await designOf([sheetOf(machineRows(5, 2)), sheetOf(hostRows(2))], WIRING)).scenario;
   const { setup, isOnVmware: stays } = offerIn(withChanges(again, before).scenario);
   expect([setup.vms.length, stays]).toEqual([5, false]);
+});
+
+it('given a site that gets its name after an option was made, then the option changes nothing', () => {
+  const before = { ...TODAY, backupStores: [{ name: 'NAS', outside: false }] };
+  const placed = <Row>(rows: Row[]) => rows.map((it) => ({ ...it, site: 'Bremen' }));
+  const named = checked({
+    ...toFile({ ...before, hosts: placed(before.hosts), arrays: placed(before.arrays) }),
+    sites: [{ name: 'Bremen' }],
+    backupStores: placed([{ name: 'NAS' }]),
+  });
+  const { changes } = offerIn(withOption(named, { name: 'Offer', setup: before }));
+  expect(changes.map(({ title }) => title)).toEqual([]);
+});
+
+it('given an assumed domain controller that a machine has replaced since, then the option does not buy it', () => {
+  const server = {
+    name: 'DC1',
+    roles: ['directory', 'dns'],
+    vm: null,
+    reachableAtMs: 0,
+  } satisfies ScenarioServer;
+  const [{ name }] = TODAY.vms;
+  const today = { ...TODAY, servers: [{ ...server, name, vm: name }] };
+  const setup: Scenario = { ...TODAY, servers: [{ ...server, assumed: ['name'] }] };
+  expect(offerIn(withOption(today, { name: 'Offer', setup })).changes).toEqual([]);
+});
+
+it('given hosts that restart all machines but cannot be patched, then more memory is recommended before new hosts', async () => {
+  const sizes = [6, 6, 48, 16, 16, 24, 32, 32, 8, 4, 4, 16, 12, 4, 4];
+  const [hosts, on] = [hostRows(3, { '# Memory': 131_072, 'CPU usage %': 45 }), '121232321313123'];
+  const machines = machineRows(sizes.length, 3).map((row, i) => ({
+    ...row,
+    Memory: 1_024 * sizes[i],
+    Host: hosts[Number(on[i]) - 1].Host,
+  }));
+  const { scenario } = await designOf([sheetOf(machines), sheetOf(hosts)], WIRING);
+  const { changes } = optionAt(optionsOf(withPreset(scenario)), 'all');
+  expect(changes.map(({ title }) => title).join()).toMatch(/on the same hosts,Add \d+ GB to each of 3 hosts/);
 });

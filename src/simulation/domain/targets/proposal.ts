@@ -18,6 +18,8 @@ export type ProposalEntries = {
   /** The summary on page 1. A neutral copy empties every field of this name. */
   description?: string | undefined;
   author?: string | undefined;
+  /** The option that the summary is about. Without it, the summary stands on every proposal. */
+  option?: string | undefined;
 };
 
 export const PROPOSAL_LIMITS = {
@@ -65,6 +67,11 @@ export const PROPOSAL_FIELDS = allOptional({
     description: 'Your summary on page 1 of the proposal',
   }),
   author: text('prose', { max: MAX.author, description: 'The name below the summary' }),
+  option: text('prose', {
+    max: MAX.item,
+    inForm: false,
+    description: 'The only option on whose proposal the summary stands; default: all',
+  }),
 });
 
 /** Leaves out what is empty, and keeps one order of the fields, on which the hash depends. */

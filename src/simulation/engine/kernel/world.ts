@@ -78,7 +78,7 @@ export type ClusterDatabaseChange = {
 };
 
 /** Increase this whenever the stored form of a world changes shape. A test checks it (`docs/stored-formats.md`). */
-export const WORLD_VERSION = 51;
+export const WORLD_VERSION = 52;
 
 /** The whole state of a simulation, as plain data. `nextFact` is the id of the next event. */
 export type World = Tables & {

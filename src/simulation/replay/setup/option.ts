@@ -1,9 +1,10 @@
 /** Joins an option with the machines, services, targets and figures of today's setup. */
 import { HOST_RESERVE_MB, vmMemoryMB } from '../../domain/hosts/memory.ts';
 import type { NotApplicable } from '../../domain/replay/comparison.ts';
-import type { Scenario, ScenarioHost, ScenarioVm } from '../../domain/scenario.ts';
+import type { Scenario, ScenarioHost, ScenarioServer, ScenarioVm } from '../../domain/scenario.ts';
 import { same } from '../../../lib/same.ts';
 import { layDisks } from '../../domain/machines/virtual-disks.ts';
+import { isAssumed } from '../../domain/setup/assumed.ts';
 import { freeName } from '../../domain/setup/free-name.ts';
 import { newestVersionOf } from '../../domain/versions/versions.ts';
 import { memoryFileAtStartMB } from '../../domain/machines/start-space.ts';
@@ -198,10 +199,39 @@ const isOfCompany = ({ topic }: ImportEvidence): boolean => topic === 'mirrored'
 const evidenceIn = ({ evidence }: Scenario, today: Scenario): Scenario['evidence'] =>
   evidence && [...evidence.filter((it) => !isOfCompany(it)), ...(today.evidence ?? []).filter(isOfCompany)];
 
+/** An option must not buy the domain controller that was only assumed, once machines have taken its place. */
+const isDisproved = (
+  server: ScenarioServer,
+  { assumptions = [] }: Scenario,
+  { servers = [] }: Scenario,
+): boolean =>
+  (isAssumed(server, 'name') ||
+    (server.name === 'DC1' && assumptions.some(({ topic }) => topic === 'directory'))) &&
+  servers.length > 0 &&
+  servers.every(({ vm }) => vm !== null);
+
+/** An option that is older than today's sites stands in the first of them. */
+const withSite = (own: Scenario, { sites }: Scenario): Scenario => {
+  if (own.sites?.length || !sites?.length) return own;
+  const [{ name: site }] = sites;
+  const placed = <Row>(rows: readonly Row[]) => rows.map((it) => ({ ...it, site }));
+  return {
+    ...own,
+    sites: [{ ...sites[0] }],
+    hosts: placed(own.hosts),
+    arrays: placed(own.arrays),
+    servers: own.servers?.map((it) => (it.vm === null ? { ...it, site } : it)),
+    equipment: own.equipment && placed(own.equipment),
+    backupStores: own.backupStores?.map(({ outside, ...it }) =>
+      outside === false ? { ...it, site } : { ...it, outside },
+    ),
+  };
+};
+
 /** Returns the whole setup of an option. It has no options of its own. */
 export const setupOfOption = (whole: Scenario, option: Scenario): Scenario | NotApplicable => {
   const today = isOnVmware(option) ? whole : withoutMachines(whole, vCentersIn(whole));
-  const own = structuredClone(ownPartOf(option));
+  const own = withSite(structuredClone(ownPartOf(option)), today);
   if (own.vms.length === 0)
     return { reason: 'The option has no virtual machine to place the others beside.' };
   placeMachines(own, today);
@@ -213,7 +243,7 @@ export const setupOfOption = (whole: Scenario, option: Scenario): Scenario | Not
       ...(today.guestClusters ?? []).filter(({ name, lun }) => !lun && !guestClusters.has(name)),
     ],
     servers: [
-      ...(own.servers ?? []).filter(({ vm }) => vm === null),
+      ...(own.servers ?? []).filter((it) => it.vm === null && !isDisproved(it, own, today)),
       ...(today.servers ?? []).filter(({ vm }) => vm !== null),
     ],
     equipment: equipmentIn(own, today),

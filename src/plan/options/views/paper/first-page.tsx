@@ -31,6 +31,8 @@ import { spelled } from '../../../risks/model/wording.ts';
 import { Footer } from '../../../../console/components/paper/footer.tsx';
 import { termText } from '../../../../simulation/domain/business-figures/plan-text.ts';
 import { isMiss } from '../../../../simulation/domain/failures/judge.ts';
+import { billedNameOf } from '../../../../simulation/domain/targets/options.ts';
+import { LinkButton } from '../../../../console/ui/controls/link-button.tsx';
 import { FAILURE_ICONS } from '../../../components/failure-icons.ts';
 
 export type ProposalProps = { option: PlanOption; comparison: OptionComparison };
@@ -38,8 +40,17 @@ export type ProposalProps = { option: PlanOption; comparison: OptionComparison }
 /** The others follow on the page of the bill. */
 export const FIRST_CONDITIONS = 3;
 
-/** It is typed in the preview, and left out of the print while it is empty. */
-function Summary({ entries: { description = '', author = '' }, change, disabled }: Entries) {
+/** It is typed in the preview, and left out of the print while it is empty or about another option. */
+function Summary({ entries, change, disabled, option, comparison }: Entries & ProposalProps) {
+  const [{ description = '', author = '', option: about }, own] = [entries, billedNameOf(option)];
+  if (description !== '' && about && about !== own)
+    return (
+      <blockquote className="proposal-summary" data-empty>
+        Your summary is about {comparison.options.find((it) => billedNameOf(it) === about)?.name ?? about}, so
+        it is not printed here.{' '}
+        {!disabled && <LinkButton onClick={() => change({ option: own })}>Move it here</LinkButton>}
+      </blockquote>
+    );
   return (
     <blockquote className="proposal-summary" data-empty={description + author === '' || undefined}>
       <EnteredText
@@ -49,7 +60,7 @@ function Summary({ entries: { description = '', author = '' }, change, disabled 
         value={description}
         maxLength={PROPOSAL_LIMITS.summary}
         disabled={disabled}
-        onApply={(text) => change({ description: text })}
+        onApply={(text) => change({ description: text, option: text && own })}
       />
       <EnteredText
         label="Your name"
@@ -191,7 +202,7 @@ export function FirstPage({ entries, pages, ...props }: ProposalProps & { entrie
       headline={proposalHeadlineOf(option, comparison)}
       detail={sentences(reasonsText(option, comparison), claimText(option, comparison))}
     >
-      <Summary {...entries} />
+      <Summary {...entries} {...{ option, comparison }} />
       <SixFailures {...props} />
       <section className="proposal-picture">
         <h4>{option.bill.now > 0 ? 'What we buy' : 'What we have'}</h4>

@@ -231,7 +231,7 @@ const CONDITIONS: Text[] = [
   (it) =>
     isAssumed(it, 'directory') &&
     it.setup.servers?.some(({ name, vm }) => name === 'DC1' && vm === null) &&
-    'Our domain controller is a separate server, which the bills count. If there is none, delete DC1 in Setup.',
+    'We have a separate server as domain controller, DC1. The bills count it, although the inventory does not list it.',
   linkText,
   stepsText,
   sitesText,

@@ -84,6 +84,3 @@ export const allowedText = ({ downtimeMs, lostWorkMs }: Allowed): { time: string
   time: downtimeMs === null ? 'Any' : limitText(downtimeMs),
   loss: lostWorkMs === null ? null : `loses ${limitText(lostWorkMs)}`,
 });
-
-const ATTACK_CAVEAT =
-  'These times are for the servers only. Real recoveries take half to three times as long; some take months.';

@@ -16,7 +16,7 @@ const ROWS: readonly { label: string; name: TargetName }[] = [
   { label: FAILURE_LABELS.storage, name: 'storageMinutes' },
   { label: FAILURE_LABELS.patching, name: 'patchingMinutes' },
   { label: 'Storage destroyed, or fire', name: 'siteMinutes' },
-  { label: 'Work lost in any of these', name: 'lostWorkMinutes' },
+  { label: 'Work lost, except where you accept', name: 'lostWorkMinutes' },
   { label: FAILURE_LABELS.ransomware, name: 'attackMinutes' },
   { label: 'Work lost to ransomware', name: 'attackLostWorkMinutes' },
 ];

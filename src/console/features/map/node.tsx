@@ -28,7 +28,7 @@ type NodeProps = {
 
 /** The least width of a load bar beside the name, and the height of the no-power icon with its margin. */
 const MIN_BAR = 28;
-const SIGN_HEIGHT = 44;
+const SIGN_HEIGHT = 32;
 /** The font of a host's name, relative to the smallest font. */
 const LARGE_NAME = 1.2;
 
@@ -48,7 +48,9 @@ function Head({ host: { row, box, hasPile }, names, measure }: NodeProps) {
       className={classes('map-node-head', isLarge && 'map-large', hasPile && 'map-with-bay')}
       style={{ height: box.body.y - box.y - 3 }}
     >
-      {!isFine && !hasPile && <StateShape state={look.state} size={13} />}
+      {!isFine &&
+        !hasPile &&
+        (look.tone === 'good' ? <Shape tone="good" /> : <StateShape state={look.state} size={13} />)}
       <span className="map-node-name" translate="no" data-may-cut>
         {text}
       </span>

@@ -17,6 +17,8 @@ export type Seating = {
   /** The side of a square. It is less than `minSquare` only for the sake of awaited machines. */
   square: number;
   minSquare: number;
+  /** An audience counts machines, so each awaited one rather has one line than share two with others. */
+  isCounted?: boolean;
 };
 
 /** `hasNews`: the machine has a state to report. `isAwaited`: a wire ends at it, so it must keep its name.
@@ -91,12 +93,15 @@ const seated = <T extends Occupant>(
 const crowded = <T extends Occupant>(
   occupants: readonly T[],
   body: Box,
-  { row, tallRows, square }: Seating,
+  { row, tallRows, square, isCounted }: Seating,
 ): Seat<T>[] => {
   const awaited = occupants.filter(({ isAwaited }) => isAwaited);
-  const forSquares = heightOfSquares(occupants.length - 1, body, Math.max(square / 2, MIN_SQUARE));
+  const squares = occupants.length - (isCounted ? Math.max(1, awaited.length - 1) : 1);
+  const forSquares = heightOfSquares(squares, body, Math.max(square / 2, MIN_SQUARE));
   const isTall =
-    (awaited.length * row + forSquares > body.h || awaited.some(({ isBrief }) => !isBrief)) &&
+    (isCounted
+      ? awaited.length === 1
+      : awaited.length * row + forSquares > body.h || awaited.some(({ isBrief }) => !isBrief)) &&
     tallRows.at(-1)! + Math.min(forSquares, COUNT_HEIGHT) <= body.h;
   const height = isTall ? tallRows.at(-1)! : row;
   const named = awaited.slice(0, Math.max(1, Math.floor((body.h - forSquares) / height)));

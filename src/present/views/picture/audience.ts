@@ -1,7 +1,7 @@
 /** Rewords the hosts and machines of the Map for an audience. */
 import type { AppKey } from '../../../simulation/domain/machines/guests.ts';
 import type { DatacenterState } from '../../../console/store/datacenter-store.ts';
-import { type StageView, isPlain } from './view.ts';
+import { type StageView, isAboutHeartbeats, isPlain } from './view.ts';
 import type { Vm } from '../../../simulation/domain/records/virtual-machines.ts';
 import { APP_LABELS, type TileAppearance } from '../../../console/view-models/picture/tile-appearance.ts';
 import type { GuestCluster } from '../../../simulation/domain/clusters/guest-clusters.ts';
@@ -125,19 +125,32 @@ const copiesText = (tiles: NodeRow['tiles']): string | null => {
   return lost > 0 ? `${formatQuantity(lost, 'replica')} lost` : null;
 };
 
+/** Above a ruin, the icon of its application would look as if the machine had survived. */
+const crossedOut = (tile: NodeRow['tiles'][number]): NodeRow['tiles'][number] =>
+  tile.kind === 'tile' ? { ...tile, look: { ...tile.look, isAway: undefined } } : tile;
+
+const asRestarted = (look: NodeRow['look']): NodeRow['look'] => ({
+  ...look,
+  tone: 'good',
+  word: look.state === 'fine' ? 'Server restarted' : `Restarted, ${(look.word ?? look.text).toLowerCase()}`,
+});
+
+/** Elsewhere, the count would take the room of the sign that says what has happened. */
+const countsHeartbeats = (view: StageView): boolean => view.isLive || isAboutHeartbeats(view);
+
 /** In a split, the tally of each side says what its hosts have lost. `isApart`: this host is on such a side. */
 export const rowFor = (row: NodeRow, isApart: boolean, audience: Audience): NodeRow => {
   const { look, bar, memory, links } = row;
   const host = audience.state.tables.hosts.get(row.id)!;
   const hasMemory = audience.view.camera.hasMemory === true && host.power.kind === 'on';
-  const tiles = row.tiles.flatMap((tile) => tileFor(tile, audience));
+  const tiles = row.tiles
+    .flatMap((tile) => tileFor(tile, audience))
+    .map((it) => (look.isRuin ? crossedOut(it) : it));
   // The cluster gives up on a node that it cannot reach, while the audience still sees its machines running.
   const isServing =
     isApart && host.cuts.length > 0 && tiles.some((it) => it.kind === 'tile' && it.look.state === 'fine');
   const isAtRest = look.state === 'fine' || (look.state === 'planned' && look.tone !== 'busy');
-  const word = look.state === 'fine' ? 'Restarted' : `Restarted, ${(look.word ?? look.text).toLowerCase()}`;
-  const restarted =
-    isAtRest && wasRestarted(host, audience) ? { ...look, tone: 'good' as const, word } : look;
+  const restarted = isAtRest && wasRestarted(host, audience) ? asRestarted(look) : look;
   return {
     ...row,
     tiles,
@@ -145,6 +158,7 @@ export const rowFor = (row: NodeRow, isApart: boolean, audience: Audience): Node
     bar: hasMemory || bar?.tone === 'busy' ? bar : null,
     note: hasMemory ? memory : isPlain(audience.view) ? copiesText(tiles) : null,
     removedAt: null,
+    heartbeats: countsHeartbeats(audience.view) ? row.heartbeats : null,
     ...(isPlain(audience.view) && { replicas: [] }),
     ...(isApart && { heartbeats: null, links: { ...links, warnings: [] } }),
   };

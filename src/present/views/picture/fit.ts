@@ -37,14 +37,17 @@ const PLAIN: Measures = { ...STAGE, row: 24, square: { min: 28, max: 44 }, spare
 const FOR_WIDE_GAPS = 640;
 const GAPS = { wide: 92, narrow: 28 };
 
-/** Splits a group by its rooms. The last has the witness. */
-const inRooms = (group: HostGroup, areas: readonly NamedHosts[]): HostGroup[] => {
+/** Splits a group by its rooms. The witness stands with the host `holder` that has its vote, or else in the last room. */
+const inRooms = (group: HostGroup, areas: readonly NamedHosts[], holder: HostId | undefined): HostGroup[] => {
   const pieces = [...Map.groupBy(group.hosts, (id) => areas.find(({ hosts }) => hosts.includes(id))?.label)];
   return pieces.map(([room, hosts], i) => ({
     ...group,
     hosts,
     ...(room && { room }),
-    ...(i < pieces.length - 1 && { witness: null, networks: null }),
+    ...(i < pieces.length - 1 && { networks: null }),
+    ...(!hosts.includes(holder && group.hosts.includes(holder) ? holder : group.hosts.at(-1)!) && {
+      witness: null,
+    }),
   }));
 };
 
@@ -84,9 +87,10 @@ const stageStructureOf = (
       hasDrives: !isPlain || !isQuiet(panel, 'drives') || rows.some(({ look }) => look.isRuin),
     },
   });
+  const holder = scene.frames[0].parts.sides.find(({ hasWitness }) => hasWitness)?.hosts.at(0);
   const zones = all.zones.map((zone) => ({
     ...zone,
-    groups: zone.groups.flatMap((group) => inRooms(groupOf(group), zone.site ? [] : areas)),
+    groups: zone.groups.flatMap((group) => inRooms(groupOf(group), zone.site ? [] : areas, holder)),
   }));
   // A story on a pool is about its copies, so these go before the names of machines.
   const showsCopies = !isLive && zones.some(({ groups }) => groups.some(({ pool }) => pool?.copies));

@@ -5,7 +5,7 @@ import { TONES, partAttributes } from '../../../console/view-models/picture/part
 import { cssPositionOf } from '../../../console/view-models/layout/geometry.ts';
 import { StateShape } from '../../../console/components/picture/glyphs.tsx';
 
-const HEAD = { long: 9, wide: 5.5 };
+const HEAD = { long: 11, wide: 7.5 };
 const CORNER_RADIUS = 5;
 
 /** The line ends where its head begins, so that the tip stays sharp. */

@@ -94,8 +94,12 @@ const mapFrameOf = (frame: StageFrame, areas: readonly NamedHosts[], audience: A
   const { state, view } = audience;
   const all = picturePartsOf(state, frame);
   const voting = votingIn(frame, all, audience);
+  // A witness that has failed with its array is no further news.
+  const hasStorage = all.arrays.every((it) => it.state !== 'failed');
   const hasWitness =
-    voting !== null || view.isLive || (!isPlain(view) && !hasLostFiles(state) && all.witness?.isForward);
+    voting !== null ||
+    view.isLive ||
+    (!isPlain(view) && !hasLostFiles(state) && hasStorage && all.witness?.isForward);
   const hasBrokenNetwork = all.switches.some((it) =>
     [it, ...it.cables].some((part) => part.state === 'failed'),
   );
@@ -200,8 +204,10 @@ const panelOf = (
     ),
     areas,
     notes: drawn.flatMap(({ notes }) => notes),
-    // The work that a failover has lost says more than its way.
-    journeys: drawn.some(({ losses }) => losses.length > 0)
+    // The work that a failover has lost says more than its way. An arrow across a split would look like a cable.
+    journeys: drawn.some(
+      ({ losses, voting, parts }) => losses.length > 0 || (voting && parts.sides.length > 1),
+    )
       ? []
       : journeysOf(hosts, arrays.length === 1 && !arrays[0].pool, audience),
     writers,

@@ -51,13 +51,17 @@ const GAUGE = 14;
 export const STUMP = { min: 42, share: 0.55, above: 6 };
 
 /** Returns the notes of a host, the most important first. */
-const notesOf = (row: NodeRow, clock: ClockText): HostNote[] => {
+const notesOf = (row: NodeRow, { clock, detail }: HostContext): HostNote[] => {
   const { look, heartbeats, countdown, removedAt, note, links, tiles } = row;
   const plain = (text: string | false | null): HostNote[] => (text ? [{ tone: 'ok', text }] : []);
   const drawsReplicas = tiles.some(({ kind }) => kind === 'replica' || kind === 'former');
+  const state: HostNote[] = look.tone === 'ok' ? [] : [{ tone: look.tone, text: look.word ?? look.text }];
+  const left = countdown && `Failover in ${countdown.left}`;
   return [
-    ...(countdown ? [{ tone: 'error', text: `Failover in ${countdown.left}` } as const] : []),
-    ...(look.tone === 'ok' ? [] : [{ tone: look.tone, text: look.word ?? look.text }]),
+    // An administrator waits for the failover. An audience must first see what has happened.
+    ...(detail
+      ? [...state, ...plain(left)]
+      : [...(left ? [{ tone: 'error', text: left } as const] : []), ...state]),
     ...links.warnings.map((text): HostNote => ({ tone: 'warning', text })),
     ...plain(heartbeats && `${heartbeats.missed} of ${heartbeats.threshold} heartbeats missed`),
     ...plain(removedAt !== null && `Found unreachable at ${clock(removedAt)}`),
@@ -109,14 +113,22 @@ const machineOf = (tile: TileRow | OutlineRow, row: NodeRow, { w }: Box, context
   return { tile, isAwaited, isBrief, hasNews: tells || (tile.look.tone !== 'ok' && !isBrief) };
 };
 
-const withTexts = (seat: Seat<Machine>, context: HostContext): MachineSeat => {
+/** For an audience, the rows of a host begin at one line, and a machine that has its square is not also counted in a row. */
+const withTexts = (seat: Seat<Machine>, all: readonly Seat<Machine>[], context: HostContext): MachineSeat => {
   const { occupant, sharers, isSquare } = seat;
   const { tile } = occupant;
   if (isSquare || tile.kind !== 'tile') return { ...seat, texts: null };
-  const hasPile = [occupant, ...sharers].some((one) => context.piled.includes(one.tile.id));
+  const areAllSeated = sharers.every((one) => all.some((it) => it.occupant === one));
+  const hasPile = (context.detail ? all.map((it) => it.occupant) : [occupant])
+    .concat(sharers)
+    .some((one) => context.piled.includes(one.tile.id));
   return {
     ...seat,
-    texts: rowTextsOf({ ...occupant, tile, hasPile, sharers: sharers.length }, seat, context),
+    texts: rowTextsOf(
+      { ...occupant, tile, hasPile, sharers: context.detail && areAllSeated ? 0 : sharers.length },
+      seat,
+      context,
+    ),
   };
 };
 
@@ -134,12 +146,12 @@ export const bodyOf = ({ look }: NodeRow, { body, y, h, pool }: HostBox): HostBo
     : body;
 
 export const drawHost = (row: NodeRow, box: HostBox, context: HostContext): DrawnHost => {
-  const { seating, measure, clock } = context;
+  const { seating, measure } = context;
   const body = bodyOf(row, box);
   const occupants = row.tiles
     .toSorted((a, b) => turnOf(a, row) - turnOf(b, row))
     .map((tile) => machineOf(tile, row, body, context));
-  const all = row.look.isRuin ? [] : notesOf(row, clock);
+  const all = row.look.isRuin ? [] : notesOf(row, context);
   const heights = all.map((note) => heightOf(note, body.w, measure));
   const gauge = !row.look.isRuin && (row.heartbeats || row.countdown) ? GAUGE : 0;
   // The first note and the gauge have priority over names, as long as every machine keeps a full square or its row.
@@ -153,9 +165,9 @@ export const drawHost = (row: NodeRow, box: HostBox, context: HostContext): Draw
     );
   const first = all[0] && all[0].tone !== 'ok' ? heights[0] : 0;
   const reserved = [first + gauge, first].find((height) => minimum + height <= body.h) ?? 0;
-  const seats = seatsOf(occupants, { ...body, h: body.h - reserved }, seating).map((seat) =>
-    withTexts(seat, context),
-  );
+  const isCounted = context.detail !== undefined;
+  const taken = seatsOf(occupants, { ...body, h: body.h - reserved }, { ...seating, isCounted });
+  const seats = taken.map((seat) => withTexts(seat, taken, context));
 
   const top = Math.max(body.y, ...seats.map((seat) => bottomOf(seat) + (seat.isSquare ? 0 : ROW_GAP)));
   const free = { ...body, y: top, h: Math.max(0, bottomOf(body) - top) };

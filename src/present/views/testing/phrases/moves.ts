@@ -73,7 +73,9 @@ export const MAINTENANCE: Phrases = [
   [/the server boots and rejoins the cluster/, (s) => s.count('host', 'moving') === 1],
   [
     /(?:all )?# servers? (?:is done|have restarted|in \d)/,
-    (s, { n }) => s.hosts('.map-good').filter((host) => host.says('Restarted')).length === n,
+    (s, { n }) =>
+      s.hosts('.map-good').filter((host) => ['Server restarted', 'Restarted'].some((it) => host.says(it)))
+        .length === n,
   ],
   [/# are left/, (s, { n }) => s.hosts('.map-ok').length === n],
   [/no virtual machine restarted/, (s) => s.says('0 VMs that restarted')],

@@ -11,7 +11,8 @@ import {
   type JudgedLearner,
 } from '../../model/readiness.ts';
 import { handedInOf, remarkOn, scoreOf } from './learner-sheets.tsx';
-import { Facts, Grounds, sheetsOf, Signature, type RecordSheet } from './sheet.tsx';
+import { Facts, Signature } from '../../../console/components/paper/facts.tsx';
+import { Grounds, sheetsOf, type RecordSheet } from './sheet.tsx';
 
 const PER_SHEET = { signatures: 15, scores: 20, items: 20 };
 

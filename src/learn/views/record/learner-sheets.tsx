@@ -7,7 +7,8 @@ import { agendaNamesOf, realTitleOf, type JudgedItem, type JudgedLearner } from 
 import { LESSON_STATES } from '../../model/result.ts';
 import { localTime } from '../trainer/local-time.ts';
 import { serviceSheets } from './service-sheets.tsx';
-import { Facts, Grounds, sheetsOf, Signature, type RecordSheet } from './sheet.tsx';
+import { Facts, Signature } from '../../../console/components/paper/facts.tsx';
+import { Grounds, sheetsOf, type RecordSheet } from './sheet.tsx';
 
 const ITEMS = { first: 20, further: 32 };
 

@@ -1,5 +1,6 @@
 /** What all sheets of an exercise record share. */
 import type { ReactNode } from 'react';
+import { Facts } from '../../../console/components/paper/facts.tsx';
 
 export type RecordSheet = { headline: string; detail: string; body: ReactNode };
 
@@ -8,23 +9,6 @@ export const sheetsOf = <T,>(list: readonly T[], size: number, first = size): T[
   list.slice(0, first),
   ...Map.groupBy(list.slice(first), (_, index) => Math.floor(index / size)).values(),
 ];
-
-/** Labels and texts, one pair to a line. Pairs without a text are left out. */
-export function Facts({ facts }: { facts: Record<string, ReactNode> }) {
-  return (
-    <dl className="record-facts">
-      {Object.entries(facts).map(
-        ([label, text]) =>
-          text && (
-            <div key={label}>
-              <dt>{label}</dt>
-              <dd>{text}</dd>
-            </div>
-          ),
-      )}
-    </dl>
-  );
-}
 
 /** The rule, and how far the verdict can be trusted. */
 export function Grounds({ rule }: { rule: string }) {
@@ -37,13 +21,5 @@ export function Grounds({ rule }: { rule: string }) {
           "Who made the attempts and with what help, when, how many there were, the lessons, and the list of items. All of these come from the learner's file.",
       }}
     />
-  );
-}
-
-export function Signature({ of }: { of: string }) {
-  return (
-    <p className="decision-signed">
-      <span>{of}</span> <span>Date</span> <span>Signature</span>
-    </p>
   );
 }

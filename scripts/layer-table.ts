@@ -58,7 +58,10 @@ export const LAYERS: Record<string, Layer> = {
   lib: { paths: ['lib'], imports: [] },
   pool: { paths: ['lib/workers'], imports: [] },
   parsing: { paths: ['lib/parsing'], imports: [], packages: ['@exodus/bytes', 'jsonc-parser'] },
-  domain: { paths: ['simulation/domain', 'plan/*/model', 'learn/model'], imports: [] },
+  domain: {
+    paths: ['simulation/domain', 'plan/*/model', 'present/tabletop/model', 'learn/model'],
+    imports: [],
+  },
   protocol: { paths: ['simulation/protocol'], imports: ['domain'] },
   engine: { paths: ['simulation/engine'], imports: ['domain', 'protocol'] },
   scenario: {
@@ -113,6 +116,7 @@ export const LAYERS: Record<string, Layer> = {
       'console/features',
       'plan/*/views',
       'present/views',
+      'present/tabletop/views',
       'learn/views',
       'powershell/views',
       'powershell/view-script',
@@ -162,7 +166,7 @@ export const LAYERS: Record<string, Layer> = {
     packages: ['idb'],
   },
   story: {
-    paths: ['present/story'],
+    paths: ['present/story', 'present/tabletop/worker'],
     imports: ['pool', 'years', 'bill', 'options', 'risks', 'what-if', 'files', 'conditions', ...PLAYING],
     packages: ['zod'],
   },

@@ -19,6 +19,8 @@ import { askRisks } from '../plan/risks/worker/client.ts';
 import type { RisksJob } from '../plan/risks/model/analysis.ts';
 import type { RiskQuery } from './views/requests.ts';
 import { idle } from '../console/ui/loading/idle.ts';
+import type { TabletopSource } from './tabletop/use-session.ts';
+import { useTabletop } from './tabletop/use-tabletop.tsx';
 import { savesData } from '../simulation/worker/client/saves-data.ts';
 
 /** Loaded on demand because it includes the engine, which the stage does not need for the open datacenter. */
@@ -53,14 +55,23 @@ const NOT_SAVED =
 
 const ALL_STORIES = STORIES.map((story) => ({ ...story, topic: 'Stories' }));
 
-export type PresentProps = Omit<PresentationProps, 'library'> &
+export type PresentProps = Omit<PresentationProps, 'library' | 'lead'> &
   Partial<Pick<StoryLibrary, 'stories' | 'onWatched'>> & {
     files: LazyFiles;
+    /** Starts with this tabletop exercise. */
+    tabletop?: TabletopSource;
     /** Called at the end of a story that Learn started. */
     onLearn?: () => void;
   };
 
-export function Present({ files, stories = ALL_STORIES, onWatched, onLearn, ...props }: PresentProps) {
+export function Present({
+  files,
+  stories = ALL_STORIES,
+  onWatched,
+  onLearn,
+  tabletop,
+  ...props
+}: PresentProps) {
   const [leadsToLearn] = useState(isFromLearn);
   const carried = hasCarried() ? use(readCarried()) : null;
   useEffect(() => {
@@ -73,7 +84,8 @@ export function Present({ files, stories = ALL_STORIES, onWatched, onLearn, ...p
   }, []);
   const worstParts = useWorstParts();
   const store = useStore();
-  const hasStory = () => isStoryAddress() || Boolean(props.decision);
+  const { lead, startSample } = useTabletop(tabletop, files, props.onClose);
+  const hasStory = () => isStoryAddress() || Boolean(props.decision ?? lead);
   // Closes the stage, which would cover the banner of an internal error. A story plays its own datacenter, and continues.
   const onStopped = useEffectEvent(() => {
     if (!hasStory()) props.onClose();
@@ -101,6 +113,7 @@ export function Present({ files, stories = ALL_STORIES, onWatched, onLearn, ...p
     <Presentation
       {...props}
       offersStories={!hasStory()}
+      lead={lead}
       library={{
         ...withSharedStory({ stories, open, leading: LEADING_STORIES }, carried),
         aliases: STORY_ALIASES,
@@ -108,6 +121,7 @@ export function Present({ files, stories = ALL_STORIES, onWatched, onLearn, ...p
         FiguresDialog,
         toConsole,
         toCost,
+        onTabletop: startSample,
         onWatched,
         onEnd: leadsToLearn ? toLearn : undefined,
       }}

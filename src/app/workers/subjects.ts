@@ -18,6 +18,7 @@ export const SUBJECTS: Subjects = {
   inventory: async () => (await import('../../plan/import/inventory/tasks.ts')).inventoryTasks,
   assessment: async () => (await import('../../plan/assessment/worker/tasks.ts')).assessmentTasks,
   story: async () => (await import('../../present/story/tasks.ts')).storyTasks,
+  tabletop: async () => (await import('../../present/tabletop/worker/tasks.ts')).createTabletopTasks(),
   trainer: async () => (await import('../../learn/trainer/tasks.ts')).trainerTasks,
 };
 

@@ -9,6 +9,7 @@ export const MANUAL_PAGES = {
   'validation.html#show-me': ['Show me'],
   'for-trainers.html#send-an-agenda': ['Agenda', 'Agenda for a class', 'Agenda for a datacenter'],
   'for-trainers.html#collect-results': ['Results'],
+  'tabletop.html': ['Tabletop exercise', 'Notes and actions', 'Record of the exercise'],
   'for-trainers.html#who-is-ready': ['Exercise record'],
   'compare.html': ['Compare'],
   'connect.html': ['Connect', 'Write note', 'Save note'],

@@ -87,11 +87,15 @@ export function PresenterDesk({ show, commands, menu }: ScreenProps) {
       </div>
       <section className="stage-notes" aria-label="Notes">
         {cover === 'black' && <h2>The audience sees a black screen.</h2>}
-        {talk && position && <Notes talk={talk} position={position} />}
-        {questions.length > 0 && <h2>Questions</h2>}
-        <CommandButtons commands={questions} />
-        <h2>Forecast</h2>
-        <Forecast show={show} />
+        {show.lead?.notes ?? (
+          <>
+            {talk && position && <Notes talk={talk} position={position} />}
+            {questions.length > 0 && <h2>Questions</h2>}
+            <CommandButtons commands={questions} />
+            <h2>Forecast</h2>
+            <Forecast show={show} />
+          </>
+        )}
       </section>
       <Buttons show={show} commands={commands} />
     </main>

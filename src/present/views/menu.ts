@@ -131,7 +131,21 @@ export const menuOf = (
   requests: AudienceRequestEntries,
   takeAway: TakeAway,
 ): StageMenuSection[] => {
-  const { talk, story, library, attempt, screen } = show;
+  const { talk, story, library, attempt, screen, lead } = show;
+  const closing = <Command extends PresenterCommand>(command: Command) => ({
+    ...command,
+    run: () => attempt(command.run),
+  });
+  const ofStage = [
+    closing(commands.fullScreen),
+    { ...commands.window, about: 'With a second window on the projector, your notes stay in the first one.' },
+    commands.leave,
+  ];
+  if (lead)
+    return [
+      { title: 'This exercise', entries: lead.entries.map(closing) },
+      { title: 'Stage', entries: entriesOf(...ofStage) },
+    ];
   const stories = library.stories.map(({ id, title, takes, shows, topic, sketch }): StageMenuEntry => ({
     id,
     topic,
@@ -143,12 +157,21 @@ export const menuOf = (
   }));
   if (show.section === ALL_STORIES) return [{ title: ALL_STORIES, entries: stories }];
   const leading = library.leading.map((id) => stories.find((one) => one.id === id)!);
-  const more = entriesOf({
-    label: `${ALL_STORIES}…`,
-    about: `All ${stories.length} stories, by topic.`,
-    picture: 'book',
-    run: () => show.openMenu(null, ALL_STORIES),
-  });
+  const more = entriesOf(
+    {
+      label: `${ALL_STORIES}…`,
+      about: `All ${stories.length} stories, by topic.`,
+      picture: 'book',
+      run: () => show.openMenu(null, ALL_STORIES),
+    },
+    library.onTabletop && {
+      label: 'Tabletop exercise…',
+      about:
+        'The room decides after an attack on a wholesaler. For your own company, start it from a runbook in Risks.',
+      picture: 'user',
+      run: () => attempt(library.onTabletop!),
+    },
+  );
   const own = entriesOf(
     {
       label: 'Show the open datacenter',
@@ -168,15 +191,7 @@ export const menuOf = (
       { title: 'Stories', entries: leading },
       { title: 'More', entries: [...more, ...own, ...storyEntries(show)], column: 'Stories' },
     ];
-  const closing = (command?: PresenterCommand | false) =>
-    command && { ...command, run: () => attempt(command.run) };
-  const stage = entriesOf(
-    ...own,
-    closing(commands.film),
-    closing(commands.fullScreen),
-    { ...commands.window, about: 'With a second window on the projector, your notes stay in the first one.' },
-    commands.leave,
-  );
+  const stage = entriesOf(...own, commands.film && closing(commands.film), ...ofStage);
   const all = [
     { title: talk ? 'This story' : 'Last story', entries: storyEntries(show) },
     { title: 'Stories', entries: [...leading, ...more] },

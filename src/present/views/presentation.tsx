@@ -62,6 +62,7 @@ export function Presentation(props: PresentationProps) {
       {createPortal(<Screen {...parts} />, second?.document.body ?? root)}
       {hasDesk ? createPortal(<PresenterDesk {...parts} />, root) : second && <DeskBar {...parts} />}
       {takeAway.printed && createPortal(<Printout {...takeAway.printed} />, root)}
+      {show.lead?.dialog}
       {form && form.kind === 'amounts' && talk?.story.money && (
         <AmountsDialog
           story={talk.story}

@@ -19,6 +19,7 @@ export type ScreenProps = {
 };
 
 const AWAKE_MS = 4_000;
+const DIALOG_CLOSED_MS = 50;
 
 const useResting = (screen: Window): boolean => {
   const [isResting, setResting] = useState(false);
@@ -56,6 +57,13 @@ export function Screen({ show, commands, menu }: ScreenProps) {
   useEffect(() => {
     if (cover === null || cover === 'black') ref.current?.focus();
   }, [cover]);
+  const hasDialog = Boolean(show.lead?.dialog);
+  useEffect(() => {
+    if (!hasDialog) return;
+    // A dialog that the stage has opened would return the focus to a part of the picture.
+    const stage = ref.current;
+    return () => void setTimeout(() => stage?.focus(), DIALOG_CLOSED_MS);
+  }, [hasDialog]);
   return (
     // A click leaves the focus where it is, so that Space pauses and does not press the same button again.
     <main
@@ -80,7 +88,7 @@ export function Screen({ show, commands, menu }: ScreenProps) {
       ) : (
         <Stage show={show} commands={commands}>
           <div className="stage-controls" role="group" aria-label="Controls">
-            <CommandButtons commands={[back, pause, next]} hasIcons />
+            <CommandButtons commands={show.lead ? [back] : [back, pause, next]} hasIcons />
           </div>
           <CommandButtons
             commands={[commands.bringBack, { ...commands.menu, short: 'Menu' }, { ...leave, short: 'Leave' }]}

@@ -82,7 +82,12 @@ export function StageHead({ sentence, figures, leading, isLive }: HeadProps) {
 type StageProps = { show: PresentationState; commands: PresenterCommands; children?: ReactNode };
 
 /** `children` go at the end of the footer. */
-export function Stage({ show, commands, children }: StageProps) {
+export function Stage(props: StageProps) {
+  const { lead, position } = props.show;
+  return lead && position ? lead.draw(position, props.children) : <StoryStage {...props} />;
+}
+
+function StoryStage({ show, commands, children }: StageProps) {
   const { talk, position, selected } = show;
   const { pick, card } = useCard(show, commands.power);
   const ofOpen = useBusinessImpact(position === null);

@@ -25,7 +25,7 @@ const write = (position: { story: string; beat: string; hour?: string } | null):
   history.replaceState(null, '', `#${path}${search && `?${search}`}`);
 };
 
-export const useAddress = ({ story, position, library, attempt }: PresentationState): void => {
+export const useAddress = ({ story, position, library, attempt, lead }: PresentationState): void => {
   const beat = position?.beat ?? 0;
   const hour = position?.hour;
   const follow = useEffectEvent(() => {
@@ -40,7 +40,7 @@ export const useAddress = ({ story, position, library, attempt }: PresentationSt
       hour: chosen >= HOUR_RANGE.min && chosen <= HOUR_RANGE.max ? chosen : undefined,
     };
     const at = /^\d+$/.test(values.get('at') ?? '') ? Number(values.get('at')) : undefined;
-    if (id === null || (written === story.id && wanted === beat && at === undefined)) return;
+    if (id === null || lead || (written === story.id && wanted === beat && at === undefined)) return;
     attempt(() => {
       if (id === story.id) return story.talk?.whenReady(wanted, (talk) => talk.showAt(wanted, at));
       if (library.stories.some((one) => one.id === id)) return story.open(id, { ...start, at });

@@ -120,8 +120,11 @@ const useBringBack = ({ talk, isReadOnly, openMenu }: PresentationState): Presen
 export const useCommands = (show: PresentationState) => {
   const { talk, position, screen, windows, cover, setCover } = show;
   const liveClock = useLiveClock(show);
+  const clock: Clock =
+    show.lead?.clock(() => show.openMenu()) ??
+    (talk && position ? storyClock(talk, position, show) : liveClock);
   return {
-    ...(talk && position ? storyClock(talk, position, show) : liveClock),
+    ...clock,
     power: usePower(show),
     bringBack: useBringBack(show),
     menu: {

@@ -66,11 +66,22 @@ const actOf = (
   if (cover === 'black' && (step || key === 'Escape')) return commands.black.run;
   if (cover === 'menu' && step) return () => setCursor(entryAt(menu, cursor, step).id);
   if (cover === 'menu' && key === 'B') return entryAt(menu, cursor).run;
-  const command = [...Object.values(commands), ...storyQuestionsOf(show)].find(
+  const led = (cover === null && show.lead?.keys) || [];
+  const command = [...led, ...Object.values(commands), ...storyQuestionsOf(show)].find(
     (one) => one && one.key === key,
   );
   if (command) return command.run;
   return key === 'PageDown' ? (commands.bringBack || commands.menu).run : askLater(key, show);
+};
+
+/** A clicker cannot fill in a form, so it must at least be able to get past it. */
+const inDialog = (event: KeyboardEvent, { cover, setCover, lead }: PresentationState): void => {
+  const button = ({ PageDown: 'next', PageUp: 'back', F5: 'back' } as const)[event.key];
+  if (!button || event.repeat) return;
+  if (cover === 'amounts') setCover(null);
+  const act = lead?.inDialog[button];
+  if (act) event.preventDefault();
+  act?.();
 };
 
 export const useKeys = (
@@ -83,15 +94,16 @@ export const useKeys = (
     const isOnStage = screen === window || event.currentTarget === screen;
     const hasModifier = event.ctrlKey || event.metaKey || event.altKey;
     if (event.key === 'F5' && !hasModifier) event.preventDefault();
-    if (event.currentTarget === window && isDialogOpen()) {
-      // A clicker cannot fill in the form, so it must at least be able to close it.
-      if (cover === 'amounts' && ['F5', 'PageDown', 'PageUp'].includes(event.key)) show.setCover(null);
-      return;
-    }
-    if (isIn(event, '.guest textarea') && !/^(Page(Up|Down)|F5)$/.test(event.key)) {
+    if (isDialogOpen() && (event.currentTarget === window || show.lead)) return inDialog(event, show);
+    if (
+      isIn(event, '.guest textarea, .stage-notes :is(input, textarea)') &&
+      !/^(Page(Up|Down)|F5)$/.test(event.key)
+    ) {
       if (event.key === 'Escape') screen.document.querySelector<HTMLElement>('.stage-screen')?.focus();
       return;
     }
+    // The next button of a clicker would be typed into the note.
+    if (isIn(event, '.stage-notes :is(input, textarea)')) (event.target as HTMLElement).blur();
     if (!hasModifier && isTakenBy(event)) return;
     if (!hasModifier && isOnStage && !talk && cover === null && event.key.startsWith('Arrow'))
       return enterPicture(event, screen);

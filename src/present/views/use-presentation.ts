@@ -7,6 +7,7 @@ import { useDerived, useReadOnly } from '../../console/store/selectors/rows.ts';
 import { usePlaybackControl } from '../../console/api-hooks/commands.ts';
 import { film } from '../../console/store/window/film.ts';
 import { currentOutage } from '../../console/view-models/outages/outage.ts';
+import type { Lead } from './lead.ts';
 import type { Talk, TalkPosition } from './talk.ts';
 import { storyInAddress } from './use-address.ts';
 import { liveSketch } from './sketches.ts';
@@ -22,6 +23,7 @@ export type PresentationProps = {
   offersStories?: boolean;
   /** Starts with the talk about this decision. */
   decision?: DecisionToPresent | undefined;
+  lead?: Lead | undefined;
   onClose: () => void;
 };
 
@@ -83,6 +85,7 @@ export const usePresentation = ({
   selected: inConsole,
   offersStories,
   decision,
+  lead,
   onClose,
 }: PresentationProps) => {
   const { cover, setCover, isOpening } = useCover(offersStories);
@@ -95,7 +98,10 @@ export const usePresentation = ({
     setCover('menu');
   };
   const isAwaited = Boolean(decision) || library.stories.some(({ id }) => id === storyInAddress());
-  const story = useStory(library, { isAwaited, onLoading: () => setCover(null), onMistake: showProblem });
+  const own = useStory(library, { isAwaited, onLoading: () => setCover(null), onMistake: showProblem });
+  const story = lead
+    ? { ...own, talk: lead.talk, isLoading: lead.talk === null, id: lead.address, opened: undefined }
+    : own;
   const { talk } = story;
   const position = useSyncExternalStore(
     talk?.position.subscribe ?? never,
@@ -165,6 +171,7 @@ export const usePresentation = ({
   const store = position?.seekableRun.store ?? live;
   return {
     library,
+    lead,
     story,
     talk,
     position,

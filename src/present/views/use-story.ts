@@ -72,6 +72,8 @@ export type StoryLibrary = {
   }>;
   /** Leaves the stage for Options, where the talk about the open datacenter is written. */
   toCost: () => void;
+  /** Starts the tabletop exercise on its sample. */
+  onTabletop?: () => void;
   /** Opens a scenario at its end, and keeps the datacenter that was open. */
   toConsole: (scenario: Scenario) => Promise<void>;
   /** Called when a listed story reaches its last beat. */

@@ -33,6 +33,7 @@ type Props = {
   onBack: () => void;
   onWatch: () => void;
   onPractice: (() => void) | undefined;
+  onTabletop: (() => void) | undefined;
   onPurchase: (purchase: Purchase) => void;
   onFigures: () => void;
   onTests: () => void;
@@ -85,6 +86,7 @@ export function RunbookPage({
   onBack,
   onWatch,
   onPractice,
+  onTabletop,
   onPurchase,
   onFigures,
   onTests,
@@ -118,6 +120,9 @@ export function RunbookPage({
               ) : (
                 !isAutomatic && <Button onClick={onPractice}>Practice it</Button>
               ))}
+            {onTabletop && strike.failure !== 'host' && (
+              <Button onClick={onTabletop}>Tabletop exercise</Button>
+            )}
             <Button look="primary" icon="play" onClick={onWatch}>
               Watch it
             </Button>

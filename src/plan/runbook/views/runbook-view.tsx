@@ -25,6 +25,7 @@ type Props = Pick<ViewProps, 'tab' | 'onTab' | 'goTo'> & {
   onSetup: (start: SetupStart) => void;
   onReport: () => void;
   onPractice?: ((setup: Scenario, strike: RunbookStrike) => void) | undefined;
+  onTabletop?: (setup: Scenario, strike: RunbookStrike) => void;
 };
 
 /** An address without a known case opens the worst of its failure, or of all. Returns null until that is played. */
@@ -47,6 +48,7 @@ export function RunbookView({
   onSetup,
   onReport,
   onPractice,
+  onTabletop,
 }: Props) {
   const run = useRiskTable(source);
   const edit = useRunbookEdits(source);
@@ -65,6 +67,7 @@ export function RunbookView({
             onBack={() => goTo('weak-points', null, strikeTab(strike))}
             onPurchase={(purchase) => applying?.openOption(purchase, setup.options)}
             onPractice={onPractice && (() => onPractice(setup, strike))}
+            onTabletop={onTabletop && (() => onTabletop(setup, strike))}
             onWatch={() => open('watch')}
             onFigures={() => open('figures')}
             onTests={() => onSetup({ section: 'protection' })}

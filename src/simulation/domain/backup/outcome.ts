@@ -31,8 +31,8 @@ export type MachineOutcome = DisasterImpact & {
 };
 
 /**
- * An attack began with a break-in, `beforeMs` earlier. `lostWorkMs` has, by the name of each service, the work that it loses
- * if the check finds malware in all later copies; null: it has no earlier one.
+ * An attack began with a break-in, `beforeMs` earlier. `lostWorkMs` has, by the name of each service, the most work that it
+ * loses if the check finds malware in all later copies; null: it has no earlier one.
  */
 export type BreakIn = { beforeMs: SimMs; lostWorkMs: Record<string, SimMs | null> };
 

@@ -11,7 +11,7 @@ const FIRST_MONDAY = -3 * DAY;
 const TUESDAY = 1;
 
 /** Our assumption of who still works outside working hours: as many as at night on the office curve. */
-const OFF_HOURS_SHARE = 0.05;
+export const OFF_HOURS_SHARE = 0.05;
 
 export const SHOP_CURVE = weeklyCurve('shop');
 

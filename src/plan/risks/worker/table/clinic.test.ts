@@ -210,7 +210,7 @@ describe('given the clinic', () => {
 
   it('when its points are newer than the break-in, then the note has the range and the loss of an older one', () => {
     expect(attackNoteOf(tableOf(withServer(), true))).toBe(
-      'After ransomware, expect half to three times as long (33 h to 11 days); some take months. The break-in is assumed to be 5 days earlier. If the malware check forces a point before it, services lose up to 5.1 days of work.',
+      'After ransomware, expect half to three times as long (33 h to 11 days); some take months. The break-in is assumed to be 5 days earlier. If the malware check forces a point before it, services lose up to 6 days of work.',
     );
   });
 

@@ -21,6 +21,7 @@ import {
   forcedStartsIn,
   unblockedAt,
   type Schedule,
+  type CopyRule,
   decidedStepsIn,
 } from './disaster-steps.ts';
 import { lastResortsIn, repairsIn } from './moves.ts';
@@ -35,6 +36,9 @@ class Administrator {
   readonly #world: World;
   readonly #help: ReturnType<typeof helperOf>;
   readonly #schedule: Schedule;
+  readonly #skipsReplicas: boolean;
+  /** Copies from then on are not trusted. */
+  readonly #before: SimMs;
   #repairs: PlanAction[];
   /** What the choice of copies was last made for, and since when failovers have been tried. */
   #chosenFor = '';
@@ -43,12 +47,14 @@ class Administrator {
   #choosesAt = Infinity;
   #actedAt = 0;
 
-  constructor(play: Rehearsal, schedule: Schedule) {
+  constructor(play: Rehearsal, schedule: Schedule, { skipsReplicas = false, isBeforeBreakIn }: CopyRule) {
     const { world } = play;
     this.#play = play;
     this.#world = world;
     this.#help = helperOf(play, true);
     this.#schedule = schedule;
+    this.#skipsReplicas = skipsReplicas;
+    this.#before = isBeforeBreakIn ? attackIn(world)!.attack.breakInAt : Infinity;
     this.#repairs = repairsIn(world).filter(({ name, args }) =>
       name === 'healFault'
         ? !isDisaster(world.faults[args.fault].fault)
@@ -98,7 +104,8 @@ class Administrator {
     const lastResortFor = isDecided ? lastResortsIn(world) : () => null;
     // The machines without files are most of those that are down, and looking at each at every poll would be quadratic.
     for (const vm of new Set(play.downWithFiles))
-      if (isDecided || !isEncrypted(world.vms[vm])) yield this.#help(vm, lastResortFor);
+      if ((isDecided && this.#before === Infinity) || !isEncrypted(world.vms[vm]))
+        yield this.#help(vm, lastResortFor);
   }
 
   *#chooseCopies(hasDirectory: boolean): Sliced<void> {
@@ -106,7 +113,11 @@ class Administrator {
     const isDue = hasDirectory && now >= this.#decidedAt;
     if (isDue) this.#triedSince ??= now;
     const isPatient = now < (this.#triedSince ?? now) + FAILOVER_PATIENCE_MS;
-    const { failovers, orders, isOpen } = copyStepsIn(this.#world, isPatient);
+    const { failovers, orders, isOpen } = copyStepsIn(
+      this.#world,
+      isPatient && !this.#skipsReplicas,
+      this.#before,
+    );
     let isDone = true;
     for (const step of isDue ? failovers : []) yield void (isDone = play.take(step) && isDone);
     if (isDue && !allOf(this.#world.sites).some(({ failover }) => failover?.endedAt === null))
@@ -132,10 +143,11 @@ const disasterScheduleIn = (world: World): Schedule => ({
 export function* recoverFromDisaster(
   play: Rehearsal,
   schedule = disasterScheduleIn(play.world),
+  copies: CopyRule = {},
 ): Sliced<void> {
   const { world } = play;
   const [from, downAtFirst] = [world.now, play.down.size];
-  const administrator = new Administrator(play, schedule);
+  const administrator = new Administrator(play, schedule, copies);
   for (let seenNextEventId = 0; ;) {
     if (world.nextFact !== seenNextEventId || world.now >= administrator.looksAt) {
       seenNextEventId = world.nextFact;

@@ -57,6 +57,9 @@ const decidedAt = (world: ReadWorld, active: ReadFault): SimMs => {
   return since + blockedMs(world, active) + recoveryTime(world, isOfHost ? 'decideForHost' : 'decideForSite');
 };
 
+/** The copies that an administrator does not use: replicas, where a backup can take their place, and all since the break-in. */
+export type CopyRule = { skipsReplicas?: boolean | undefined; isBeforeBreakIn?: boolean | undefined };
+
 /** When an administrator may begin, fail over, and repair the faults that are no disaster. */
 export type Schedule = {
   beginsAt: SimMs;
@@ -97,10 +100,10 @@ export const firstStepsIn = (world: ReadWorld): PlanAction[] => {
 };
 
 /** Returns the machines that need files and have no job yet, in the order of the recovery. */
-const unorderedMachinesIn = (world: ReadWorld): Machine[] => {
+const unorderedMachinesIn = (world: ReadWorld, before: SimMs): Machine[] => {
   const needsFiles = (vm: Machine) => !vm.testOf && (vm.loss ? !vm.loss.rebuild : isEncrypted(vm));
   const all = readAll(world.vms).filter(needsFiles);
-  const choice = new CopyChoice(world);
+  const choice = new CopyChoice(world, before);
   const ways = new Map(all.map((vm) => [vm.id, wayBackOf(world, vm, choice)]));
   const waiting = new Set(all.flatMap(({ id }) => (ways.get(id)!.way === 'none' ? [] : id)));
   const isComing = (vm: VmId) => (ways.has(vm) ? ways.get(vm)!.way === 'failover' : !isDown(world.vms[vm]));
@@ -158,21 +161,23 @@ export const forcedStartsIn = (world: ReadWorld): PlanAction[] =>
 
 /**
  * Returns the failovers, and the orders for all machines that have none. A replica without memory to run gives way to a
- * restore, and so does any once `isPatient` is false.
+ * restore, and so does any once `isPatient` is false. With `before`, each restore names its point.
  */
-export const copyStepsIn = (world: ReadWorld, isPatient: boolean) => {
+export const copyStepsIn = (world: ReadWorld, isPatient: boolean, before: SimMs = Infinity) => {
   const fits = memoryAtReplicas(world);
   const failovers: PlanAction[] = [];
   const queued = { restore: [] as VmId[], install: [] as VmId[] };
   const arrays = new Set<string>();
-  const choice = new CopyChoice(world).withQueues();
-  for (const vm of unorderedMachinesIn(world)) {
+  const choice = new CopyChoice(world, before).withQueues();
+  const named: PlanAction[] = [];
+  for (const vm of unorderedMachinesIn(world, before)) {
     const best = wayBackOf(world, vm, choice);
     const isStuck = best.way === 'failover' && vm.loss && (!isPatient || !fits(vm));
     const other = isStuck ? rebuildWayOf(world, vm, choice) : best;
     const back = other.way === 'none' ? best : other;
     if (back.way === 'restore') choice.take(vm, back.point);
-    if (back.way === 'restore' || back.way === 'install') queued[back.way].push(vm.id);
+    if (back.way === 'restore' && before < Infinity) named.push(restoreOf(vm, back.point));
+    else if (back.way === 'restore' || back.way === 'install') queued[back.way].push(vm.id);
     // The usual steps lead an encrypted machine to its replica or checkpoint, since it must be turned off first.
     if (back.way === 'failover' && vm.loss?.resumes) failovers.push(restoreOf(vm, back.copy));
     if (back.way !== 'copyBack' || arrays.has(back.array)) continue;
@@ -186,7 +191,7 @@ export const copyStepsIn = (world: ReadWorld, isPatient: boolean) => {
   ];
   return {
     failovers,
-    orders: orders.filter(({ args }) => 'vms' in args && args.vms.length > 0),
+    orders: [...named, ...orders.filter(({ args }) => 'vms' in args && args.vms.length > 0)],
     isOpen: failovers.length + arrays.size > 0,
   };
 };

@@ -35,7 +35,7 @@ import { recoverFromDisaster } from './disaster-play.ts';
 import { neededBy, vmsOfMember } from './rebuild-order.ts';
 import { Unknowns } from './unknown.ts';
 import { Rehearsal, UNNOTICED_MS, type TakenOrder } from './rehearsal.ts';
-import { hostScheduleIn } from './disaster-steps.ts';
+import { type CopyRule, hostScheduleIn } from './disaster-steps.ts';
 import { stopsUsers, runsOf } from '../../../domain/services/intervals.ts';
 import { decisionAfter } from './failover-decision.ts';
 import { backAfter } from '../../../domain/failures/back-after.ts';
@@ -265,13 +265,15 @@ const breakInOf = (struck: World): BreakIn => {
   const { breakInAt } = attackIn(struck)!.attack;
   const lossBefore = (vm: Machine): Losses => {
     if (hasFiles(vm) || !holdsData(vm)) return NOTHING;
-    const at = bestPointOf(struck, vm, breakInAt)?.at;
-    return at === undefined ? NO_COPY_LEFT : { lostWorkMs: now - at, worstLostWorkMs: now - at };
+    const point = bestPointOf(struck, vm, breakInAt);
+    if (!point) return NO_COPY_LEFT;
+    const waitMs = point.backup === undefined ? untilNextPoint(struck, vm.id, point.store, now) : 0;
+    return lossOf('restore', point.at, now - point.at, waitMs);
   };
   const losses = lossesByService(struck, new Map(readAll(struck.vms).map((vm) => [vm.id, lossBefore(vm)])));
   return {
     beforeMs: now - breakInAt,
-    lostWorkMs: Object.fromEntries(Array.from(losses, ([name, { lostWorkMs }]) => [name, lostWorkMs])),
+    lostWorkMs: Object.fromEntries(Array.from(losses, ([name, it]) => [name, it.worstLostWorkMs])),
   };
 };
 
@@ -301,6 +303,7 @@ const hostSchedule = (before: World, fault: Fault | null) =>
 
 export type DisasterOptions = {
   chance?: RandomSource | undefined;
+  copies?: CopyRule | undefined;
   /** The ids of the domain controllers that the user has not named as such. */
   guessed?: ReadonlySet<string> | undefined;
   /** Reads the copy just after the disaster, before the recovery changes it. */
@@ -318,7 +321,7 @@ export type PlayedDisaster = { outcome: DisasterOutcome; world: World; orders: T
 function* playDisasterInSlices(
   before: World,
   fault: Fault | null,
-  { chance, guessed, onStruck, recover }: DisasterOptions = {},
+  { chance, copies: rule, guessed, onStruck, recover }: DisasterOptions = {},
 ): Sliced<PlayedDisaster | Refusal> {
   const refusal = fault && checkFault(before, fault);
   if (refusal) return refusal;
@@ -327,7 +330,7 @@ function* playDisasterInSlices(
   const unknowns = new Unknowns(before, play.world, fault, guessed);
   const breakIn = fault?.kind === 'ransomwareAttack' && breakInOf(play.world);
   onStruck?.(play.world);
-  yield* recover?.(play) ?? recoverFromDisaster(play, hostSchedule(before, fault));
+  yield* recover?.(play) ?? recoverFromDisaster(play, hostSchedule(before, fault), rule);
   const { world } = play;
   const { steps, at: endsAt, down } = play.outcome();
   const downtimeOf = downtimesIn(play, failsAt, fault === null);

@@ -1,5 +1,6 @@
 /** The steps that take a virtual machine back to one of its copies, for the plan and the list of copies (R-1960). */
 import { isRestore } from '../../../domain/backup/backup.ts';
+import type { RestorePoint } from '../../../domain/backup/disaster.ts';
 import type { VmCopy } from '../../../domain/backup/copies.ts';
 import { isActive } from '../../../domain/machines/vm-status.ts';
 import type { PlanAction, RecoveryStep } from '../../../domain/outages/recovery-plan.ts';
@@ -14,7 +15,13 @@ type Machine = ReadWorld['vms'][string];
 /** Returns the action that replaces the virtual machine's data with a backup, a checkpoint or its other copy. */
 export const restoreOf = (
   { id: vm }: Machine,
-  { at, backup, store, checkpoint, point = 0 }: VmCopy,
+  {
+    at,
+    backup,
+    store,
+    checkpoint,
+    point = 0,
+  }: (RestorePoint & Pick<VmCopy, 'checkpoint' | 'point'>) | VmCopy,
 ): PlanAction => {
   if (store) return { name: 'restoreVm', args: { vm, lun: null, newLunMB: null, store, pointAt: at } };
   if (backup !== undefined) return { name: 'restoreVm', args: { vm, lun: null, newLunMB: null, backup } };

@@ -27,6 +27,7 @@ const AS_QUICK_MS = 20 * MINUTE;
 
 export class CopyChoice {
   readonly #world: ReadWorld;
+  readonly before: SimMs;
   /** For each store: when it has finished with the machines that it was given, and how many of them it runs. */
   readonly #queues = new Map<StoreId | null, { freeAt: SimMs; mounted: number }>();
   readonly #fits = new Map<string, boolean>();
@@ -34,8 +35,10 @@ export class CopyChoice {
   /** What all copies of the machine that was asked for last have in common. */
   #last: { vm: VmId; sizeMB: number; roomAt: SimMs } | undefined;
 
-  constructor(world: ReadWorld) {
+  /** Only copies that are older than `before` are trusted. */
+  constructor(world: ReadWorld, before: SimMs = Infinity) {
     this.#world = world;
+    this.before = before;
   }
 
   /** Counts the machines that the stores are already restoring or have yet to. */
@@ -60,7 +63,7 @@ export class CopyChoice {
   /** Returns the point to restore, of those older than `before` and in `store`. A tie goes to the newer. */
   pointOf(
     vm: Machine,
-    { before, store }: { before?: SimMs; store?: StoreId | undefined } = {},
+    { before = this.before, store }: { before?: SimMs; store?: StoreId | undefined } = {},
   ): RestorePoint | null {
     const points = cleanPointsOf(this.#world, vm, before).filter((it) => !store || it.store === store);
     if (points.length < 2) return points.at(0) ?? null;

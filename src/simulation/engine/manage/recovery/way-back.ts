@@ -26,6 +26,7 @@ export const rebuildWayOf = (world: ReadWorld, vm: Machine, choice = new CopyCho
 export const wayBackOf = (world: ReadWorld, vm: Machine, choice = new CopyChoice(world)): WayBack => {
   const [rebuild, quick] = [rebuildWayOf(world, vm, choice), vm.fromStore ? null : quickWayOf(world, vm)];
   if (quick === null) return rebuild;
+  if ((quick.way === 'copyBack' ? quick : quick.copy).at >= choice.before) return rebuild;
   const at = quick.way === 'copyBack' ? quick.at : quick.copy.missingDisks ? -Infinity : quick.copy.at;
   return rebuild.way === 'restore' && holdsData(vm) && choice.isBetter(vm, rebuild.point, at)
     ? rebuild

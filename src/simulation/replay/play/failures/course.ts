@@ -56,12 +56,15 @@ export const hopelessIn = (
   return isSaved ? [] : own.flatMap(({ name, downtimeMs }) => (downtimeMs === null ? name : []));
 };
 
-/** Returns the world just before a failure, and every action from the failure to the end of the recovery. */
-export const courseOf = (setup: Scenario, strike: Strike) => {
-  const world = worldFor(setup, strike.failure);
+export const stagedIn = (world: World, strike: Strike): StagedFailure => {
   const failure = failuresIn(world, strike.failure).find((it) => isSameStrike(it.strike, strike));
   if (!failure) throw new Error(`${strike.subject} is no longer part of the datacenter.`);
-  const { outcome, orders, world: after } = playStaged(world, failure);
+  return failure;
+};
+
+/** Returns the world just before a failure, and every action from the failure to the end of the recovery. */
+export const courseIn = (world: World, failure: StagedFailure, played = playStaged(world, failure)) => {
+  const { outcome, orders, world: after } = played;
   const { failsAt, endsAt, steps, services } = outcome;
   const strikes =
     failure.fault && ({ at: failsAt, name: 'injectFault', args: { fault: failure.fault } } as const);
@@ -81,6 +84,11 @@ export const courseOf = (setup: Scenario, strike: Strike) => {
   };
 };
 
+export const courseOf = (setup: Scenario, strike: Strike) => {
+  const world = worldFor(setup, strike.failure);
+  return courseIn(world, stagedIn(world, strike));
+};
+
 /** Proposed services get shares of the staff as users, so that a file without the entered figures does not tell its size. */
 const withSharesOfStaff = (setup: Scenario): Scenario => {
   if (setup.services || !setup.money) return setup;
@@ -90,8 +98,8 @@ const withSharesOfStaff = (setup: Scenario): Scenario => {
 };
 
 /** Returns a failure in the terms of a datacenter file. `fault` and `steps` on `scenario` give its results. */
-export const fileOf = (setup: Scenario, strike: RunbookStrike) => {
-  const { world, failsAt, endsAt, orders, steps } = courseOf(setup, strike);
+export const fileOf = (setup: Scenario, strike: RunbookStrike, course = courseOf(setup, strike)) => {
+  const { world, failsAt, endsAt, orders, steps } = course;
   return {
     scenario: scenarioFor(withSharesOfStaff(setup), strike.failure),
     failsAt,

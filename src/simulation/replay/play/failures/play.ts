@@ -13,6 +13,7 @@ import { physicalControllersIn, virtualControllersIn } from '../../../engine/man
 import { isController } from '../../../engine/hardware/directory.ts';
 import type { World } from '../../../engine/kernel/world.ts';
 import { type ServiceRow, allowedFor } from '../../../domain/failures/judge.ts';
+import type { DisasterOptions, PlayedDisaster } from '../../../engine/answers/recovery/play-disaster.ts';
 import { fatesIn } from './copies.ts';
 import { eventsSince } from '../../../engine/kernel/history.ts';
 import { survivorsIn, type Survivors } from './steps/survivors.ts';
@@ -187,12 +188,16 @@ const resultsOf = (
   });
 };
 
-export const playFailure = (setting: Setting, failure: StagedFailure): Play => {
+/** `onPlayed` gets the engine's result, from which the play is read. */
+type PlayOptions = Pick<DisasterOptions, 'copies'> & { onPlayed?: (played: PlayedDisaster) => void };
+
+export const playFailure = (setting: Setting, failure: StagedFailure, options: PlayOptions = {}): Play => {
   const [{ world, rows, rest, needed, guessed }, { strike }] = [setting, failure];
   let survivors: Survivors = { ofVm: new Map(), ofServer: new Map(), tooShort: [] };
   let [waiting, reasons] = [[] as VmId[], [] as DownReason[]];
   const result = playStaged(world, failure, {
     guessed,
+    copies: options.copies,
     onStruck: isEveryday(strike.failure) ? undefined : (struck) => (survivors = survivorsIn(struck)),
     onWaiting: (now, vms) => {
       waiting = vms;
@@ -205,6 +210,7 @@ export const playFailure = (setting: Setting, failure: StagedFailure): Play => {
           );
     },
   });
+  options.onPlayed?.(result);
   const { machines, services, copies, withoutCopy, directory, breakIn } = result.outcome;
   const ofRest =
     rest === null

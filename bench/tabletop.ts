@@ -7,16 +7,15 @@ import { launchChromium, withPage, withServer } from './chromium.ts';
 const SAMPLE = 'stories/the-backups-are-gone/cloud.json';
 const TALK_MS = Number(process.argv[2] ?? 10_000);
 
-type Sample = { vms: { name: string; replica?: unknown }[]; hosts: object[] };
+type Sample = { vms: { app: string; replica?: unknown }[] };
 
 /** The wholesaler with further small machines. */
 const sampleWith = (count: number): object => {
   const sample = JSON.parse(readFileSync(`public/${SAMPLE}`, 'utf8')) as Sample;
-  const plain = sample.vms.filter(({ replica }) => !replica);
+  const plain = sample.vms.filter(({ app, replica }) => !replica && app !== 'domain-controller');
   const more = Array.from({ length: count - sample.vms.length }, (_, i) => ({
     ...plain[i % plain.length],
     name: `MORE${i}`,
-    app: 'web',
     ramMB: 1_024,
     diskMB: 5_000,
   }));

@@ -21,6 +21,7 @@ import { newDatacenter, pasteText, setupCell, toSetup, typeKeys } from '../new-d
 import { analyzed, choosePreset, openFold, openRunbook } from '../plan.ts';
 import { openProposal, openReport } from '../report.ts';
 import { Stage } from '../stage.ts';
+import { chooseAnswer, nextScene } from '../tabletop.ts';
 import { dropFiles, editorOf, forTrainers, healEverything, press } from '../trainer.ts';
 import { onPaper, picture, withMargin } from './picture.ts';
 
@@ -273,6 +274,15 @@ picture('drill-editor', {}, async ({ lab, page }) => {
 // Present
 
 picture('stage', { file: failover, at: 40 * SECOND }, async ({ page }) => (await Stage.open(page)).screen);
+
+picture('tabletop', {}, async ({ page }) => {
+  await page.goto('./#/overview?story=tabletop');
+  await page.getByRole('button', { name: 'Start', exact: true }).click();
+  await nextScene(page);
+  await chooseAnswer(page, 2);
+  await page.getByText('Every service 3 h later').waitFor();
+  return new Stage(page).screen;
+});
 
 picture('talk', {}, async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });

@@ -119,7 +119,7 @@ const withTexts = (seat: Seat<Machine>, all: readonly Seat<Machine>[], context: 
   const { tile } = occupant;
   if (isSquare || tile.kind !== 'tile') return { ...seat, texts: null };
   const areAllSeated = sharers.every((one) => all.some((it) => it.occupant === one));
-  const hasPile = (context.detail ? all.map((it) => it.occupant) : [occupant])
+  const hasPile = (context.detail && tile.look.tone !== 'ok' ? all.map((it) => it.occupant) : [occupant])
     .concat(sharers)
     .some((one) => context.piled.includes(one.tile.id));
   return {

@@ -25,7 +25,8 @@ const sampleWith = (count: number): object => {
 /** Runs in the page. The picture is on the screen with the frame after the change. */
 const timeContinue = (stage: HTMLElement) =>
   new Promise<number>((resolve) => {
-    const [scene, start] = [stage.dataset.scene, performance.now()];
+    const scene = stage.dataset.scene;
+    const start = performance.now();
     const look = () =>
       stage.dataset.scene === scene
         ? requestAnimationFrame(look)

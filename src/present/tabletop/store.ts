@@ -21,12 +21,15 @@ export const removeTabletop = (id: number): Promise<void> => entries().remove(id
 
 /** Returns the function that stores one exercise, and resolves to the id of its entry. */
 export const tabletopWriter = (file: string, listed: StoredTabletop | null) => {
-  let [stored, latest, queue] = [listed, null as Tabletop | null, Promise.resolve(listed?.id ?? null)];
+  let stored = listed;
+  let latest: Tabletop | null = null;
+  let queue = Promise.resolve(listed?.id ?? null);
   const write = async () => {
     // Of the changes that arrive during a write, only the last is written.
     if (latest === null) return stored?.id ?? null;
     const { id: _, ...entry } = { id: 0, ...latest, keptAt: new Date().toISOString() };
-    const [store, content] = [entries(), new Blob([file])];
+    const store = entries();
+    const content = new Blob([file]);
     latest = null;
     // If another window has changed the entry meanwhile, both versions stay.
     const id =

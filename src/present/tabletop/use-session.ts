@@ -25,7 +25,8 @@ const SAMPLE = './stories/the-backups-are-gone/cloud.json';
 const GONE = 'This exercise is no longer stored in this browser. Start one from a runbook.';
 
 const open = async (source: TabletopSource): Promise<Session> => {
-  const [key, heldAt] = [newKey(), new Date().toISOString()];
+  const key = newKey();
+  const heldAt = new Date().toISOString();
   if (typeof source === 'number') {
     const [all, file] = await Promise.all([storedTabletops(), fileOfTabletop(source)]);
     const stored = all.find(({ id }) => id === source);

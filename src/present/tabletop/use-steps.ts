@@ -21,7 +21,8 @@ const keepLast = <T>(all: Map<string, T>, key: string, make: () => T): T => {
 };
 
 const createPreparer = () => {
-  const [steps, talks] = [new Map<string, Promise<Prepared>>(), new Map<string, Talk>()];
+  const steps = new Map<string, Promise<Prepared>>();
+  const talks = new Map<string, Talk>();
   const prepare = async (job: TabletopJob, turn: () => unknown): Promise<Prepared> => {
     const [step, runs] = await Promise.all([askTabletop('step', [job]), import('../story/seekable-run.ts')]);
     if ('obstacle' in step) throw new Error(step.obstacle);
@@ -62,10 +63,8 @@ export const useSteps = (job: TabletopJob | null, isHeld: boolean) => {
     const question = shown?.step.question;
     if (!question) return;
     const { job: last, talk } = shown;
-    const [ended, stopped] = [
-      Promise.withResolvers<void>(),
-      ({ isPlaying }: { isPlaying: boolean }) => !isPlaying && ended.resolve(),
-    ];
+    const ended = Promise.withResolvers<void>();
+    const stopped = ({ isPlaying }: { isPlaying: boolean }) => !isPlaying && ended.resolve();
     const stop = talk.position.subscribe(stopped);
     stopped(talk.position.getState());
     // Building a talk blocks the page, so it waits until the picture stands still. A step that fails says so when it is chosen.

@@ -24,7 +24,9 @@ export const useTabletop = (
   const [source, setSource] = useState(() => asked ?? sourceInAddress());
   const [isOpening, setOpening] = useState(typeof source !== 'number');
   const { session, problem, entry, change, earlier, remove } = useSession(source);
-  const [key, file, { strike, answers, durations } = {}] = [session?.key, session?.file, session?.tabletop];
+  const key = session?.key;
+  const file = session?.file;
+  const { strike, answers, durations } = ({} = session?.tabletop);
   const job = useMemo(
     () => (key ? { key, file: file!, strike: strike!, answers: answers!, durations: durations! } : null),
     [key, file, strike, answers, durations],

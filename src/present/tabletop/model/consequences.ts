@@ -81,10 +81,8 @@ export const cardOf = (
   const unseen = answer.unseen ? `Not simulated: ${answer.unseen}` : null;
   if (!answer.inputs) return { lines: [], price: null, unseen };
   if (answer === first) return { lines: ['As in the runbook'], price: null, unseen };
-  const [lines, extra] = [
-    consequencesOf(answer.outcome, first.outcome),
-    extraCostOf(answer.outcome, first.outcome),
-  ];
+  const lines = consequencesOf(answer.outcome, first.outcome);
+  const extra = extraCostOf(answer.outcome, first.outcome);
   return {
     lines: lines.length > 0 ? lines : ['No service is affected'],
     price: extra ? `Costs ${amountText(Math.abs(extra), currency)} ${extra > 0 ? 'more' : 'less'}` : null,

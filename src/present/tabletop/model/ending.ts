@@ -104,7 +104,9 @@ const headlineOf = ({ ours, planned }: TabletopStep, [first]: (ServiceEnding & D
     const isPlanned = lost.length === planned.cells.filter(({ downtimeMs }) => downtimeMs === null).length;
     return `${who} ${lost.length > 1 ? 'do' : 'does'} not come back${isPlanned ? ', even with the runbook' : ' after our decisions'}.`;
   }
-  const [target, who, { timeMs, workMs }] = [targetText(ours, planned), spokenName(first.name), first];
+  const target = targetText(ours, planned);
+  const who = spokenName(first.name);
+  const { timeMs, workMs } = first;
   const isOfWork = Math.abs(workMs) > Math.abs(timeMs);
   const ms = isOfWork ? workMs : timeMs;
   const change = isOfWork
@@ -123,7 +125,8 @@ const decisionsOf = ({ past, currency }: TabletopStep): DecisionEnding[] => {
   const [dearest, ...others] = past
     .filter(({ chosen, answers }) => chosen.inputs && chosen.id !== answers[0].id)
     .map(({ chosen: answer, answers: [{ outcome: base }] }) => {
-      const [extra, differences] = [extraCostOf(answer.outcome, base), differencesOf(answer.outcome, base)];
+      const extra = extraCostOf(answer.outcome, base);
+      const differences = differencesOf(answer.outcome, base);
       const isOnlyWork = extra === 0 && differences.some(({ workMs }) => workMs !== 0);
       return {
         answer,

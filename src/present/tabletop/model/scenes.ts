@@ -73,7 +73,8 @@ const alarmOf = (
   scene: Pick<RoomScene, 'news' | 'question' | 'script'>,
   answers: RoomAnswer[],
 ) => {
-  const [{ strike, runbook, play }, [first, ...others]] = [situation, answers];
+  const { strike, runbook, play } = situation;
+  const [first, ...others] = answers;
   const ownMs = blockingMs(runbook, strike.failure);
   const firstBack = play.services.map(({ downtimeMs }) => downtimeMs || Infinity);
   const failsOverAt = stepOf(situation, 'decide')?.toMs ?? Infinity;
@@ -290,7 +291,8 @@ const ransom: Writer = (situation) => ({
 const withoutCopyIn = ({ cells }: Situation) => cells.filter(({ lostWorkMs }) => lostWorkMs === null);
 
 const lostWork: Writer = (situation) => {
-  const [{ cells }, gone] = [situation, withoutCopyIn(situation)];
+  const { cells } = situation;
+  const gone = withoutCopyIn(situation);
   const [worst] = cells.toSorted((a, b) => (b.lostWorkMs ?? 0) - (a.lostWorkMs ?? 0));
   if (gone.length === 0 && !worst.lostWorkMs) return null;
   const isAttack = situation.strike.failure === 'ransomware';
@@ -377,7 +379,8 @@ const order: Writer = (situation) => {
 };
 
 const failover: Writer = (situation) => {
-  const [decide, step] = [stepOf(situation, 'decide'), stepOf(situation, 'failOver')];
+  const decide = stepOf(situation, 'decide');
+  const step = stepOf(situation, 'failOver');
   if (!decide || !step) return null;
   return {
     title: 'Failover',

@@ -49,7 +49,8 @@ const CASES = [
 it.each(CASES)(
   'given %s and random answers, then the record has every figure of the ending',
   (name, setup, strike) => {
-    const [plays, dice] = [new RoomPlays(setup, strike), diceOf(name)];
+    const plays = new RoomPlays(setup, strike);
+    const dice = diceOf(name);
     const tabletop = newTabletop({ name, strike, isSample: false, heldAt: '2027-01-10T12:00:00Z' });
     let step = stepOf(plays, tabletop);
     for (; step.question; step = stepOf(plays, tabletop))

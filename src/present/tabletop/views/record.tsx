@@ -77,7 +77,8 @@ function Answers({ room: { step, tabletop }, ending }: { room: Room; ending: End
   return (
     <Table head={['Scenes', 'Time']}>
       {step.past.map((scene) => {
-        const [{ id, atMs, news, role, question, chosen }, note] = [scene, tabletop.notes[scene.id]?.trim()];
+        const { id, atMs, news, role, question, chosen } = scene;
+        const note = tabletop.notes[scene.id]?.trim();
         const { day, time } = clockAt(step, atMs);
         const recorded = ending.recorded.find((it) => it.scene === scene);
         const outcome = recorded && (chosen.toldAt === undefined ? 'Recorded, not simulated' : recorded.text);

@@ -142,7 +142,8 @@ export const useLead = (props: LeadProps): Lead => {
     return position !== undefined && position.at >= position.scene.to;
   });
   const [showsRecord, setShowsRecord] = useState(false);
-  const [asking, keeping] = [useChoice(props, isStill), useKeeping(props)];
+  const asking = useChoice(props, isStill);
+  const keeping = useKeeping(props);
   const room = tabletop && shown && { tabletop, step: shown.step, change, isStored };
   useMinutes(!opening && Boolean(room?.step.question), change);
   const onRecord = () => setShowsRecord(true);

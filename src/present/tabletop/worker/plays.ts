@@ -59,7 +59,8 @@ export class RoomPlays {
   }
 
   #setupWith(inputs: Inputs): Scenario {
-    const [{ first }, figures] = [inputs, this.#figuresWith(inputs)];
+    const { first } = inputs;
+    const figures = this.#figuresWith(inputs);
     const delayMs = (inputs.delayMs ?? 0) + (inputs.evidenceMs ?? 0);
     const setup = first === undefined ? this.setup : withFirstService(this.setup, first);
     if (!delayMs && figures.length === 0) return setup;
@@ -72,7 +73,8 @@ export class RoomPlays {
   }
 
   #play(inputs: Inputs): RoomPlay {
-    const [{ strike }, setup] = [this, this.#setupWith(inputs)];
+    const { strike } = this;
+    const setup = this.#setupWith(inputs);
     const world = setup === this.setup ? this.setting.world : worldFor(setup, strike.failure);
     const failure = stagedIn(world, strike);
     let played!: PlayedDisaster;

@@ -84,7 +84,8 @@ describe.each(COMPANIES)('given %s', (name, setupOf) => {
   it.each(['ransomware', 'site', 'array'] as const)(
     'when a room answers at random after %s, then the past stays, and each card comes true',
     (failure) => {
-      const [setup, dice] = [setupOf(), diceOf(`${name} ${failure}`)];
+      const setup = setupOf();
+      const dice = diceOf(`${name} ${failure}`);
       const { strike } = dice.pick(runbookCasesIn(worldFor(setup, failure), failure));
       const plays = new RoomPlays(setup, strike);
       const obstacle = obstacleIn(plays);
@@ -127,7 +128,8 @@ describe('given ransomware at the wholesaler', () => {
     plays,
     preferring('askManager', 'copyDisks', 'contained', 'yes', 'beforeBreakIn', 'first Files'),
   );
-  const [last, deadlineHours] = [steps.at(-1)!, 72];
+  const last = steps.at(-1)!;
+  const deadlineHours = 72;
   const ending = endingOf(last, deadlineHours);
   const cardsAt = (i: number) => steps[i].question!.answers.map((it) => cardOf(it, steps[i].question!, '$'));
 

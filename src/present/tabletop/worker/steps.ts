@@ -85,7 +85,8 @@ const storyOf = (
   fromMs: SimMs,
   toMs: SimMs,
 ): PlayedStory => {
-  const [from, to] = [failsAt + fromMs, failsAt + toMs];
+  const from = failsAt + fromMs;
+  const to = failsAt + toMs;
   const found = scenario.orders.map((it) => ({ ...it, at: 0 }));
   // What is done at the instant of a scene is still to be decided.
   const played = {
@@ -120,7 +121,8 @@ const storyOf = (
 };
 
 const scenesAhead = (plays: RoomPlays, inputs: Inputs, durations: Decisions['durations'], from: number) => {
-  const [{ strike, setup, setting }, { play, outcome }] = [plays, plays.with(inputs)];
+  const { strike, setup, setting } = plays;
+  const { play, outcome } = plays.with(inputs);
   const services = setting.rows.flatMap(({ name }) => (name === setting.rest ? [] : name));
   const situation: Situation = {
     strike,
@@ -153,7 +155,8 @@ export const stepOf = (plays: RoomPlays, { answers, durations }: Decisions): Tab
     inputs = { ...inputs, ...chosen?.inputs };
     ahead = scenesAhead(plays, inputs, durations, index + 1);
   }
-  const [{ play, outcome, course }, title] = [plays.with(inputs), strikeTitle(plays.strike)];
+  const { play, outcome, course } = plays.with(inputs);
+  const title = strikeTitle(plays.strike);
   const fromMs = past.at(-1)?.atMs ?? -BEFORE_MS;
   // The picture shows that the last service is back, but not the days of clearing up that may follow.
   const toMs =

@@ -21,10 +21,10 @@ const isKeptIn = (setup: Scenario, { strike }: Tabletop, keeps: Keeps): boolean 
 export const useKeep = (files: LazyFiles, isAtEnd: boolean) => {
   const runAction = useRunAction();
   const [open, setOpen] = useState<Scenario | null>(null);
-  const read = useCallback(async () => setOpen(await (await files()).setup()), [files]);
+  const read = useCallback(() => files().then((opened) => opened.setup()), [files]);
   useEffect(() => {
     // Keeping a decision reports a failure.
-    if (isAtEnd) read().catch(() => {});
+    if (isAtEnd) read().then(setOpen, () => {});
   }, [isAtEnd, read]);
   const enter = async ({ name, strike }: Tabletop, keeps: Keeps): Promise<void> => {
     const opened = await files();
@@ -42,7 +42,7 @@ export const useKeep = (files: LazyFiles, isAtEnd: boolean) => {
     if (!(await runAction('setRunbook', runbook))) throw new Error('The runbook could not be changed.');
   };
   return {
-    keep: (tabletop: Tabletop, keeps: Keeps) => enter(tabletop, keeps).then(read),
+    keep: (tabletop: Tabletop, keeps: Keeps) => enter(tabletop, keeps).then(read).then(setOpen),
     isKept: (tabletop: Tabletop, keeps: Keeps) =>
       open?.name === tabletop.name && isKeptIn(open, tabletop, keeps),
   };

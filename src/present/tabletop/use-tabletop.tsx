@@ -26,7 +26,7 @@ export const useTabletop = (
   const { session, problem, entry, change, earlier, remove } = useSession(source);
   const key = session?.key;
   const file = session?.file;
-  const { strike, answers, durations } = ({} = session?.tabletop);
+  const { strike, answers, durations } = session?.tabletop ?? {};
   const job = useMemo(
     () => (key ? { key, file: file!, strike: strike!, answers: answers!, durations: durations! } : null),
     [key, file, strike, answers, durations],

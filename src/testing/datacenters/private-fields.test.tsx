@@ -33,7 +33,7 @@ const words = (text: string) => new Set(text.split(/\s+/));
 const PRIVATE_TEXTS: Partial<Record<string, string>> = {
   ...Object.fromEntries(
     words(
-      `antiAffinity author description excludedDisks family inSet item model name needsSets network notes option owner phone seed site text volume what`,
+      `antiAffinity author billedAs description excludedDisks family inSet item model name needsSets network notes option owner phone seed site text volume what`,
     )
       .values()
       .map((field) => [field, MARK]),

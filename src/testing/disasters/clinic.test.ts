@@ -93,8 +93,8 @@ describe('the clinic', () => {
   });
 
   it.each([
-    // The backup of 22:00 five nights before, or the log of the last quarter of an hour before the break-in.
-    [14, { Records: 5 * DAY + 15 * MINUTE, Files: 5 * DAY + 3 * HOUR, Mail: 0 }],
+    // The last backup or log before the break-in, and the time until the next, as with all lost work at its worst.
+    [14, { Records: 5 * DAY + 30 * MINUTE, Files: 6 * DAY, Mail: 0 }],
     [3, { Records: null, Files: null, Mail: 0 }],
   ])(
     'given an attack and backups of %i days, then it says what a point before the break-in loses',

@@ -221,7 +221,7 @@ const withSite = (own: Scenario, { sites }: Scenario): Scenario => {
     hosts: placed(own.hosts),
     arrays: placed(own.arrays),
     servers: own.servers?.map((it) => (it.vm === null ? { ...it, site } : it)),
-    equipment: own.equipment && placed(own.equipment),
+    equipment: own.equipment?.map((it) => (it.outside ? it : { ...it, site })),
     backupStores: own.backupStores?.map(({ outside, ...it }) =>
       outside === false ? { ...it, site } : { ...it, outside },
     ),

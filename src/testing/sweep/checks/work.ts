@@ -87,13 +87,16 @@ const ofForecast = (engine: Engine, { wait }: WorkStatus): string[] => {
   return judge('end of a wait', false, { now, ...wait });
 };
 
-/** Whether a switch or site is down, or an array has the disks of a machine or their copy. */
+/** Whether a switch or site is down, a disaster has hit all hosts of the machine's site, or an array has the disks of a machine or their copy. */
 const isInTheWay = (
   id: string,
   vm: string,
-  { world: { networks, sites, arrays, luns, vms } }: Engine,
+  { world: { networks, sites, hosts, arrays, luns, vms } }: Engine,
 ): boolean => {
-  if (!Object.hasOwn(arrays, id)) return (networks[id] ?? sites[id]).down;
+  const isHit =
+    hosts[vms[vm].lastHost].site === id &&
+    Object.values(hosts).every(({ site, damage }) => site !== id || damage);
+  if (!Object.hasOwn(arrays, id)) return isHit || (networks[id] ?? sites[id]).down;
   const own = vms[vm].luns.map((lun) => arrays[luns[lun].array]);
   return own.some((it) => it.id === id || it.replication?.to === id || arrays[id].replication?.to === it.id);
 };

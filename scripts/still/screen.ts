@@ -44,8 +44,10 @@ Object.defineProperties(window.HTMLElement.prototype, {
   clientWidth: { get: () => room.w },
   clientHeight: { get: () => room.h },
 });
+const getComputedStyle = () => ({ fontSize: `${room.em}px` });
 const globals = {
-  window: Object.assign(window, { matchMedia }),
+  // A picture measures itself through its own window, which may be a second one.
+  window: Object.assign(window, { matchMedia, getComputedStyle, ResizeObserver }),
   document: window.document,
   Element: window.Element,
   HTMLElement: window.HTMLElement,
@@ -58,7 +60,7 @@ const globals = {
   removeEventListener: window.removeEventListener.bind(window),
   requestAnimationFrame: () => 0,
   cancelAnimationFrame() {},
-  getComputedStyle: () => ({ fontSize: `${room.em}px` }),
+  getComputedStyle,
   OffscreenCanvas: class {
     getContext = () => pen;
   },

@@ -86,7 +86,9 @@ describe.each(COMPANIES)('given %s', (name, setupOf) => {
     (failure) => {
       const setup = setupOf();
       const dice = diceOf(`${name} ${failure}`);
-      const { strike } = dice.pick(runbookCasesIn(worldFor(setup, failure), failure));
+      const cases = runbookCasesIn(worldFor(setup, failure), failure);
+      // Without machines, no storage is in use that could be destroyed.
+      const strike = cases.length > 0 ? dice.pick(cases).strike : ATTACK;
       const plays = new RoomPlays(setup, strike);
       const obstacle = obstacleIn(plays);
       expect(obstacle ?? 'none').toMatch(/^none$|in Setup|another runbook/);

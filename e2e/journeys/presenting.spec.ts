@@ -176,7 +176,7 @@ test('given targets, when Options presents its proposal, then the talk prints as
     await settled(page);
     expect.soft(await stage.faults(), `beat ${beat + 1}`).toEqual([]);
   }
-  await expect(stage.screen).toContainText(/Now\s*\$[\d,]+/);
+  await expect(stage.screen).toContainText(/\$[\d,]+\sonce.*In three years\s*\$[\d,]+/);
 
   await test.step('the slides', async () => {
     await page.evaluate(() => (window.print = () => document.body.setAttribute('data-printed', '')));

@@ -129,10 +129,16 @@ const copiesText = (tiles: NodeRow['tiles']): string | null => {
 const crossedOut = (tile: NodeRow['tiles'][number]): NodeRow['tiles'][number] =>
   tile.kind === 'tile' ? { ...tile, look: { ...tile.look, isAway: undefined } } : tile;
 
-const asRestarted = (look: NodeRow['look']): NodeRow['look'] => ({
+/** Below the names of machines, the word alone would seem to be about them. */
+const asRestarted = (look: NodeRow['look'], view: StageView): NodeRow['look'] => ({
   ...look,
   tone: 'good',
-  word: look.state === 'fine' ? 'Server restarted' : `Restarted, ${(look.word ?? look.text).toLowerCase()}`,
+  word:
+    look.state === 'fine'
+      ? isPlain(view)
+        ? 'Restarted'
+        : 'Server restarted'
+      : `Restarted, ${(look.word ?? look.text).toLowerCase()}`,
 });
 
 /** Elsewhere, the count would take the room of the sign that says what has happened. */
@@ -150,7 +156,7 @@ export const rowFor = (row: NodeRow, isApart: boolean, audience: Audience): Node
   const isServing =
     isApart && host.cuts.length > 0 && tiles.some((it) => it.kind === 'tile' && it.look.state === 'fine');
   const isAtRest = look.state === 'fine' || (look.state === 'planned' && look.tone !== 'busy');
-  const restarted = isAtRest && wasRestarted(host, audience) ? asRestarted(look) : look;
+  const restarted = isAtRest && wasRestarted(host, audience) ? asRestarted(look, audience.view) : look;
   return {
     ...row,
     tiles,

@@ -8,7 +8,7 @@ import listed from '../oxlint-suppressions.json' with { type: 'json' };
 import { sumOf } from '../src/lib/format/numbers.ts';
 
 /** Lower this after `npx oxlint --prune-suppressions`. Never raise it: split the new function instead. */
-const EXCEPTIONS = 93;
+const EXCEPTIONS = 90;
 
 it('given the exceptions to the limit of branches, then none was added', () => {
   const rules = Object.values(listed).flatMap((file) => Object.values(file));
